@@ -8,7 +8,8 @@ package io.tidemark.broker.share;
  * @param retryAtMs when the pause before their next delivery ends, on the wall clock of the leader that began it; or
  *     {@link #NO_PAUSE}
  */
-public record StateBatch(long firstOffset, long lastOffset, DeliveryState state, int deliveryCount, long retryAtMs) {
+public record StateBatch(long firstOffset, long lastOffset, DeliveryState state, int deliveryCount,
+        long retryAtMs) {
     public static final long NO_PAUSE = 0;
 
     public StateBatch(long firstOffset, long lastOffset, DeliveryState state, int deliveryCount) {

@@ -1,6 +1,5 @@
 package io.tidemark.broker.net;
 
-import io.tidemark.replication.record.MemoryFile;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.tidemark.common.port.Clock;
@@ -9,6 +8,7 @@ import io.tidemark.common.wire.SendPart;
 import io.tidemark.replication.pages.CachedPages;
 import io.tidemark.replication.pages.ReadPriority;
 import io.tidemark.replication.record.LogRegion;
+import io.tidemark.replication.record.MemoryFile;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

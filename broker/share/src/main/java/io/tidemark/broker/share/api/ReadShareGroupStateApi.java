@@ -1,9 +1,9 @@
 package io.tidemark.broker.share.api;
 
-import io.tidemark.broker.share.state.RetryTime;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.ShareStateStore.ReadResult;
+import io.tidemark.broker.share.state.RetryTime;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.broker.share.state.StateRequest;
 import java.util.List;
@@ -69,9 +69,11 @@ final class ReadShareGroupStateApi
                 batches.addAndGet(state.batches().size());
                 result.setStateEpoch(state.stateEpoch()).setStartOffset(state.startOffset())
                         .setStateBatches(state.batches().stream()
-                                .map(each -> RetryTime.add(each.retryAtMs(), new StateBatch().setFirstOffset(each.firstOffset())
-                                        .setLastOffset(each.lastOffset()).setDeliveryState(each.state().id())
-                                        .setDeliveryCount((short) each.deliveryCount())))
+                                .map(each -> RetryTime.add(each.retryAtMs(),
+                                        new StateBatch().setFirstOffset(each.firstOffset())
+                                                .setLastOffset(each.lastOffset())
+                                                .setDeliveryState(each.state().id())
+                                                .setDeliveryCount((short) each.deliveryCount())))
                                 .toList());
             }
         }

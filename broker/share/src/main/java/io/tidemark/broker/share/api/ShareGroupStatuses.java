@@ -1,7 +1,5 @@
 package io.tidemark.broker.share.api;
 
-import io.tidemark.common.status.BlockedKeyStatus;
-import io.tidemark.broker.share.order.BlockedKey;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
@@ -9,10 +7,12 @@ import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.broker.share.order.BlockedKey;
 import io.tidemark.broker.share.partition.InFlightSummary;
 import io.tidemark.broker.share.partition.RecordCondition.Phase;
 import io.tidemark.broker.share.partition.SharePartitions;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.status.BlockedKeyStatus;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.ShareGroupStatus;
@@ -64,7 +64,8 @@ record ShareGroupStatuses(SharePartitions partitions) {
 
     /** A key is part of a record, so it needs Read on the topic. */
     private static void hideKeys(SharePartitionStatus.Builder partition, ClientAccess client) {
-        if (partition.getBlockedKeysCount() > 0 && !client.may(AclOperation.READ, ResourceType.TOPIC, partition.getTopic()))
+        if (partition.getBlockedKeysCount() > 0
+                && !client.may(AclOperation.READ, ResourceType.TOPIC, partition.getTopic()))
             partition.getBlockedKeysBuilderList().forEach(each -> each.clearKey().clearKeyBytes());
     }
 
@@ -105,7 +106,8 @@ record ShareGroupStatuses(SharePartitions partitions) {
                 .setAvailable(summary.count(Phase.AVAILABLE) + summary.count(Phase.BACKING_OFF))
                 .setAcknowledged(summary.count(Phase.ACKNOWLEDGED))
                 .setArchiving(summary.count(Phase.ARCHIVING)).setArchived(summary.count(Phase.ARCHIVED))
-                .setBackingOff(summary.backlog().backingOff()).setBlocked(summary.backlog().blocked()).setFull(summary.backlog().isFull()).addAllDeliveries(summary.deliveries());
+                .setBackingOff(summary.backlog().backingOff()).setBlocked(summary.backlog().blocked())
+                .setFull(summary.backlog().isFull()).addAllDeliveries(summary.deliveries());
         summary.oldestMs().ifPresent(status::setOldestAcquisitionMs);
         summary.blockedKeys().forEach(each -> status.addBlockedKeys(toStatus(each)));
         return status.build();
@@ -113,7 +115,8 @@ record ShareGroupStatuses(SharePartitions partitions) {
 
     private static BlockedKeyStatus.Builder toStatus(InFlightSummary.KeyWait wait) {
         BlockedKeyStatus.Builder status = BlockedKeyStatus.newBuilder().setOffset(wait.key().offset())
-                .setWaiting(wait.key().waiting()).setDeliveries(wait.deliveryCount()).setWaitedMs(wait.waitedMs());
+                .setWaiting(wait.key().waiting()).setDeliveries(wait.deliveryCount())
+                .setWaitedMs(wait.waitedMs());
         BlockedKey.Name name = wait.key().name();
         return name == null ? status : status.setKey(name.prefix()).setKeyBytes(name.keyBytes());
     }

@@ -1,6 +1,5 @@
 package io.tidemark.broker.share.api;
 
-import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.coordinator.CoordinatorTopic;
 import io.tidemark.broker.operation.NodeOperation;
@@ -9,6 +8,7 @@ import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.share.ShareKeys;
 import io.tidemark.broker.share.ShareStateStore;
 import io.tidemark.broker.share.deadletter.DeadLetterWriter;
+import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.broker.share.partition.SharePartitions;
 import io.tidemark.broker.share.session.ShareSessions;
 import io.tidemark.broker.share.state.ShareCoordinatorKeys;

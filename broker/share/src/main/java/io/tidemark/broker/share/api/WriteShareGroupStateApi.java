@@ -1,10 +1,10 @@
 package io.tidemark.broker.share.api;
 
-import io.tidemark.broker.share.state.RetryTime;
 import io.tidemark.broker.share.DeliveryState;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
+import io.tidemark.broker.share.state.RetryTime;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.broker.share.state.StartRewind;
 import io.tidemark.broker.share.state.StateRequest;
@@ -58,7 +58,8 @@ final class WriteShareGroupStateApi
                 data.deliveryCompleteCount(),
                 data.stateBatches().stream()
                         .map(each -> new StateBatch(each.firstOffset(), each.lastOffset(),
-                                DeliveryState.of(each.deliveryState()), each.deliveryCount(), RetryTime.read(each)))
+                                DeliveryState.of(each.deliveryState()), each.deliveryCount(),
+                                RetryTime.read(each)))
                         .toList(),
                 StartRewind.read(data));
     }

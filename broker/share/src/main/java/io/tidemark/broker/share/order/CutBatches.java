@@ -23,7 +23,8 @@ public final class CutBatches {
 
     /** Returns the size that the batches would have with one more record. */
     public long bytesWith(DecodedRecords source, Entry record) {
-        return (long) bytes + record.bytes() + (continuesBatch(source, record) ? 0 : RecordBatch.HEADER_BYTES);
+        return (long) bytes + record.bytes()
+                + (continuesBatch(source, record) ? 0 : RecordBatch.HEADER_BYTES);
     }
 
     /** Adds a record that {@linkplain Entry#hasContent has its content}, and a higher offset than all before. */
@@ -47,7 +48,8 @@ public final class CutBatches {
             out.put(source, batch.headerAt(), RecordBatch.HEADER_BYTES);
             for (Entry each : batch.records())
                 out.put(source, each.at(), each.bytes());
-            BatchRewrite.describeUncompressed(out.slice(start, out.position() - start), batch.records().size());
+            BatchRewrite.describeUncompressed(out.slice(start, out.position() - start),
+                    batch.records().size());
         }
         return out.flip();
     }

@@ -91,7 +91,8 @@ public final class DecodedRecords {
 
     BlockedKey.Name name(Entry record) {
         return new BlockedKey.Name(
-                ByteString.copyFrom(bytes, record.keyAt(), Math.min(record.keyBytes(), BlockedKey.Name.MAX_BYTES)),
+                ByteString.copyFrom(bytes, record.keyAt(),
+                        Math.min(record.keyBytes(), BlockedKey.Name.MAX_BYTES)),
                 record.keyBytes());
     }
 

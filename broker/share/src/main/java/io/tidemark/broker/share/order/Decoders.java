@@ -1,14 +1,14 @@
 package io.tidemark.broker.share.order;
 
-import io.tidemark.replication.record.BatchMemory;
-import io.tidemark.common.config.key.ThreadKeys;
-import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.budget.MemoryAccount;
 import io.tidemark.common.budget.MemoryBudget;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.ThreadKeys;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.AsyncSemaphore;
+import io.tidemark.replication.record.BatchMemory;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.MemoryFile;
 import io.tidemark.replication.record.SharedFile;
@@ -75,7 +75,8 @@ public final class Decoders implements MetricSource {
     /** Returns the decoders of a node, which leave at least half of its I/O threads to other work. */
     public static Decoders of(NodeConfig config, Executor io) {
         long maxBytes = Runtime.getRuntime().maxMemory() / HEAP_SHARE;
-        int maxThreads = Math.clamp(maxBytes / RecordDecoder.MAX_BYTES, 1, config.get(ThreadKeys.NUM_DISK_THREADS) / 2);
+        int maxThreads = Math.clamp(maxBytes / RecordDecoder.MAX_BYTES, 1,
+                config.get(ThreadKeys.NUM_DISK_THREADS) / 2);
         return new Decoders(io, maxThreads, maxBytes, HASH_BITS);
     }
 
@@ -155,7 +156,8 @@ public final class Decoders implements MetricSource {
         ByteBuffer bytes = batches.build();
         int size = bytes.limit();
         unsent.add(size);
-        return new LogRegion(new SharedFile(new MemoryFile(bytes, () -> unsent.add(-size))), 0, size, endOffset);
+        return new LogRegion(new SharedFile(new MemoryFile(bytes, () -> unsent.add(-size))), 0, size,
+                endOffset);
     }
 
     /** Counts a delivery of whole batches. */
@@ -171,10 +173,12 @@ public final class Decoders implements MetricSource {
     @Override
     public void addTo(MetricPage page) {
         page.counter("tidemark_share_ordering_read_bytes_total",
-                "Bytes of batches that were read to find their keys, or to cut them down.").add(decodedBytes.sum());
+                "Bytes of batches that were read to find their keys, or to cut them down.")
+                .add(decodedBytes.sum());
         page.gauge("tidemark_share_ordering_memory_bytes",
                 "The heap of decompressed records for ordered share groups.").add(usedBytes());
         page.counter("tidemark_share_ordering_uncut_deliveries_total",
-                "Deliveries to ordered share groups whose batches were not cut down.").add(uncutDeliveries.sum());
+                "Deliveries to ordered share groups whose batches were not cut down.")
+                .add(uncutDeliveries.sum());
     }
 }

@@ -121,7 +121,8 @@ public final class KeyOrder {
      *     have one: retention has deleted them, or they were given out before the group was ordered
      */
     public void settle(long first, long last, LongUnaryOperator nextUnsettled, long nowMs) {
-        for (KeyQueue each = byFirst.ceiling(first); each != null && each.first <= last; each = byFirst.ceiling(first)) {
+        for (KeyQueue each = byFirst.ceiling(first); each != null
+                && each.first <= last; each = byFirst.ceiling(first)) {
             byFirst.removeAt(each.first);
             if (!advance(each, nextUnsettled, nowMs))
                 byHash.remove(each.hash);

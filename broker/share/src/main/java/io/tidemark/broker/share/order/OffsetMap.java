@@ -134,7 +134,8 @@ public final class OffsetMap<V> extends AbstractCollection<V> {
     }
 
     private void joinIfSparse(int at) {
-        if (at >= 0 && at + 1 < leaves.size() && leaves.get(at).size + leaves.get(at + 1).size <= LEAF_SIZE / 2)
+        if (at >= 0 && at + 1 < leaves.size()
+                && leaves.get(at).size + leaves.get(at + 1).size <= LEAF_SIZE / 2)
             leaves.remove(at + 1).move(0, leaves.get(at), leaves.get(at).size);
     }
 

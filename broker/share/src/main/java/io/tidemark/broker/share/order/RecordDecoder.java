@@ -68,8 +68,9 @@ final class RecordDecoder {
             else
                 skip(batch);
         }
-        return end == first ? DecodedRecords.unknown(first) : new DecodedRecords(first, end, entries, out.array(),
-                entries.size() + skipped < end - first);
+        return end == first ? DecodedRecords.unknown(first)
+                : new DecodedRecords(first, end, entries, out.array(),
+                        entries.size() + skipped < end - first);
     }
 
     private boolean isFull() {
@@ -128,7 +129,8 @@ final class RecordDecoder {
             writePrefix(in, keyBytes);
         int keyAt = out.position();
         // A record without a key waits for no other, so it gets a hash of its own.
-        long hash = keyBytes < 0 ? ~offset : copyKey(in, keyBytes, isKept ? keyBytes : BlockedKey.Name.MAX_BYTES);
+        long hash = keyBytes < 0 ? ~offset
+                : copyKey(in, keyBytes, isKept ? keyBytes : BlockedKey.Name.MAX_BYTES);
         while (isKept && in.remaining() > 0)
             out.put(in.piece(in.remaining()));
         return new Entry(offset, hash, headerAt, at, isKept ? out.position() - at : 0, keyAt, keyBytes);

@@ -22,7 +22,8 @@ record BacklogMetrics(Collection<ShardSharePartitions> shards) implements Metric
         Map<String, List<Backlog>> byGroup = new TreeMap<>();
         for (ShardSharePartitions shard : shards)
             shard.readBacklogs().forEach(
-                    each -> byGroup.computeIfAbsent(each.getKey(), _ -> new ArrayList<>()).add(each.getValue()));
+                    each -> byGroup.computeIfAbsent(each.getKey(), _ -> new ArrayList<>())
+                            .add(each.getValue()));
         byGroup.forEach((group, backlogs) -> {
             blocked.add(backlogs.stream().mapToLong(Backlog::blocked).sum(), group);
             backingOff.add(backlogs.stream().mapToLong(Backlog::backingOff).sum(), group);

@@ -102,7 +102,8 @@ final class DecodedLog {
                 (int) Math.max(MIN_READ_BYTES, decoders.shareBytes() / READS_PER_SHARE), isReadCommitted);
         if (!(result instanceof ReadResult.Found found))
             return result;
-        Set<Long> skipped = found.batches().stream().filter(each -> !each.isDeliverable()).map(ReadBatch::first)
+        Set<Long> skipped = found.batches().stream().filter(each -> !each.isDeliverable())
+                .map(ReadBatch::first)
                 .collect(Collectors.toSet());
         isReading = true;
         decoders.decode(found.region(), offset, base -> !skipped.contains(base), shard, this::onDecoded);

@@ -15,6 +15,7 @@ package io.tidemark.broker.share.partition;
 record DeliveryRules(int lockMs, int deliveryLimit, int maxInFlight, boolean mayRenew, boolean hasDeadLetters,
         ReleaseBackoff backoff, int maxBackingOff, boolean isOrdered) {
     DeliveryRules withMaxInFlight(int records) {
-        return new DeliveryRules(lockMs, deliveryLimit, records, mayRenew, hasDeadLetters, backoff, maxBackingOff, isOrdered);
+        return new DeliveryRules(lockMs, deliveryLimit, records, mayRenew, hasDeadLetters, backoff,
+                maxBackingOff, isOrdered);
     }
 }

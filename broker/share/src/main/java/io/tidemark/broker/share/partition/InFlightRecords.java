@@ -1,14 +1,14 @@
 package io.tidemark.broker.share.partition;
 
-import io.tidemark.broker.share.order.OffsetMap;
-import java.util.Collection;
-import io.tidemark.common.port.Clock;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
+import io.tidemark.broker.share.order.OffsetMap;
 import io.tidemark.broker.share.partition.RecordCondition.Phase;
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 import org.apache.kafka.common.protocol.Errors;
@@ -65,7 +65,8 @@ final class InFlightRecords {
         extendTo(first, false);
         RecordCondition condition = RecordCondition.of(stored, rules.deliveryLimit());
         if (condition.phase() == Phase.AVAILABLE)
-            condition = condition.released(clock.monotonicMs(), rules.backoff().remainingMs(stored, clock.wallMs()));
+            condition = condition.released(clock.monotonicMs(),
+                    rules.backoff().remainingMs(stored, clock.wallMs()));
         runs.put(new RecordRun(first, stored.lastOffset(), condition, true, false));
         endOffset = stored.lastOffset() + 1;
     }
@@ -134,14 +135,16 @@ final class InFlightRecords {
     /** Whether the next record to deliver has only one delivery left. */
     boolean isLastChanceNext(DeliveryRules rules) {
         return !ready().isEmpty()
-                && Delivery.isLastChance(ready().getFirst().condition().deliveryCount(), rules.deliveryLimit());
+                && Delivery.isLastChance(ready().getFirst().condition().deliveryCount(),
+                        rules.deliveryLimit());
     }
 
     SessionHoldings holdings(long session, DeliveryRules rules) {
         List<RecordRun> held = heldBy(session);
         return new SessionHoldings(!held.isEmpty(),
                 held.stream().anyMatch(
-                        each -> Delivery.isLastChance(each.condition().deliveryCount() - 1, rules.deliveryLimit())),
+                        each -> Delivery.isLastChance(each.condition().deliveryCount() - 1,
+                                rules.deliveryLimit())),
                 isLastChanceNext(rules));
     }
 
@@ -196,7 +199,8 @@ final class InFlightRecords {
     List<AcquiredRange> lock(Acquisition wish, Delivery delivery, long nowMs, DeliveryRules rules) {
         List<AcquiredRange> acquired = new ArrayList<>();
         for (RecordRun run : delivery.runs()) {
-            RecordCondition to = run.condition().acquired(wish.session(), delivery.count(), nowMs, nowMs + rules.lockMs());
+            RecordCondition to = run.condition().acquired(wish.session(), delivery.count(), nowMs,
+                    nowMs + rules.lockMs());
             hold(run, to);
             add(new AcquiredRange(run.first(), run.last(), to.deliveryCount()), wish.batchSize(), acquired);
         }
@@ -331,7 +335,8 @@ final class InFlightRecords {
      */
     OptionalLong nextEventMs(long nowMs) {
         long lockMs = runs.acquired().isEmpty() ? Long.MAX_VALUE : firstExpiryMs;
-        long pauseMs = runs.backingOff().isEmpty() ? nowMs : runs.backingOff().getFirst().condition().untilMs();
+        long pauseMs = runs.backingOff().isEmpty() ? nowMs
+                : runs.backingOff().getFirst().condition().untilMs();
         long nextMs = pauseMs > nowMs ? Math.min(lockMs, pauseMs) : lockMs;
         return nextMs == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(nextMs);
     }

@@ -94,7 +94,8 @@ final class OrderedReads {
         DecodedRecords range = decoded.find(offset);
         DecodedRecords.Entry record = range == null ? null : range.ceiling(offset);
         return !decoders.hasRoomToCut()
-                || (range == null ? !decoded.canCache() : record != null && record.offset() == offset && !record.hasContent());
+                || (range == null ? !decoded.canCache()
+                        : record != null && record.offset() == offset && !record.hasContent());
     }
 
     /** Gives out the ready records that are cached, in batches that have no others; null if there are none. */

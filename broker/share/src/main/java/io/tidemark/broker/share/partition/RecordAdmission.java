@@ -87,12 +87,14 @@ final class RecordAdmission {
     /** Returns how many more records may be ready. Pauses beyond their own limit count as locks. */
     long room(DeliveryRules rules) {
         long backingOff = runs.count(Phase.BACKING_OFF);
-        long allowed = backingOff == 0 ? 0 : Math.min(Math.min(rules.maxBackingOff(), MAX_ENTRIES - rules.maxInFlight()), maxEntries());
+        long allowed = backingOff == 0 ? 0
+                : Math.min(Math.min(rules.maxBackingOff(), MAX_ENTRIES - rules.maxInFlight()), maxEntries());
         return freeLocks(rules) - Math.max(0, backingOff - allowed);
     }
 
     private long freeLocks(DeliveryRules rules) {
-        return rules.maxInFlight() - runs.readyCount() - runs.count(Phase.ACQUIRED) - runs.count(Phase.ARCHIVING);
+        return rules.maxInFlight() - runs.readyCount() - runs.count(Phase.ACQUIRED)
+                - runs.count(Phase.ARCHIVING);
     }
 
     /**
@@ -100,7 +102,8 @@ final class RecordAdmission {
      * is still free, so that those with stuck keys always leave some to the rest.
      */
     private int maxEntries() {
-        return Math.clamp((budget.limitBytes() / 2 - budget.usedBytes()) / ENTRY_BYTES, MIN_ENTRIES, MAX_ENTRIES);
+        return Math.clamp((budget.limitBytes() / 2 - budget.usedBytes()) / ENTRY_BYTES, MIN_ENTRIES,
+                MAX_ENTRIES);
     }
 
     int entries() {
@@ -110,7 +113,8 @@ final class RecordAdmission {
     /** Whether records that wait for their keys or for retries keep later ones from consumers that have room for them. */
     boolean isFullOfWaitingRecords(DeliveryRules rules) {
         return runs.readyCount() == 0 && freeLocks(rules) > 0
-                && (room(rules) <= 0 || (isLookAheadFull() && runs.count(Phase.AVAILABLE) + runs.count(Phase.BACKING_OFF) > 0));
+                && (room(rules) <= 0 || (isLookAheadFull()
+                        && runs.count(Phase.AVAILABLE) + runs.count(Phase.BACKING_OFF) > 0));
     }
 
     /** Whether an ordered group reads no further until some keys make progress. */
@@ -207,7 +211,8 @@ final class RecordAdmission {
         Place spanPlace = Place.FIRST;
         for (; cursor < end && unblocked < room && keys.entries() < maxEntries; cursor++) {
             DecodedRecords.Entry record = read.ceiling(cursor);
-            Place place = record == null || record.offset() > cursor ? Place.REFUSED : keys.add(read, record, nowMs);
+            Place place = record == null || record.offset() > cursor ? Place.REFUSED
+                    : keys.add(read, record, nowMs);
             if (place == Place.REFUSED)
                 break;
             if (place != spanPlace) {

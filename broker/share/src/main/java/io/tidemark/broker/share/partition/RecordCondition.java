@@ -55,7 +55,8 @@ public record RecordCondition(Phase phase, int deliveryCount, long owner, long s
     /** Returns the condition during a pause before the next delivery; there is none unless it is positive. */
     RecordCondition released(long nowMs, long pauseMs) {
         return pauseMs <= 0 ? resumed()
-                : new RecordCondition(Phase.BACKING_OFF, deliveryCount, 0, 0, nowMs + pauseMs, firstDeliverySize, false);
+                : new RecordCondition(Phase.BACKING_OFF, deliveryCount, 0, 0, nowMs + pauseMs,
+                        firstDeliverySize, false);
     }
 
     RecordCondition resumed() {

@@ -52,12 +52,14 @@ record RecordRun(long first, long last, RecordCondition condition, boolean isSto
     }
 
     boolean isLike(RecordRun other) {
-        return isStored == other.isStored && isBlocked == other.isBlocked && condition.equals(other.condition);
+        return isStored == other.isStored && isBlocked == other.isBlocked
+                && condition.equals(other.condition);
     }
 
     /** @param wallOffsetMs what the wall clock is ahead of the monotonic one */
     StateBatch toBatch(long wallOffsetMs) {
         return new StateBatch(first, last, condition.toStore(), condition.countToStore(),
- condition.phase() == RecordCondition.Phase.BACKING_OFF ? condition.untilMs() + wallOffsetMs : StateBatch.NO_PAUSE);
+                condition.phase() == RecordCondition.Phase.BACKING_OFF ? condition.untilMs() + wallOffsetMs
+                        : StateBatch.NO_PAUSE);
     }
 }

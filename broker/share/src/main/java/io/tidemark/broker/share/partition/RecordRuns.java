@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * their keys, so there is an index for each question that a fetch asks. Collections are views unless noted. Not
  * thread-safe.
  */
+@SuppressWarnings("EnumOrdinal") // The counts are never stored, and change too often for a map.
 final class RecordRuns {
     private final OffsetMap<RecordRun> byFirst = new OffsetMap<>();
 
@@ -25,7 +26,8 @@ final class RecordRuns {
     private final OffsetMap<RecordRun> unstored = new OffsetMap<>();
     private final OffsetMap<RecordRun> acquired = new OffsetMap<>();
     private final NavigableSet<RecordRun> backingOff = new TreeSet<>(Comparator
-            .<RecordRun>comparingLong(each -> each.condition().untilMs()).thenComparingLong(RecordRun::first));
+            .<RecordRun>comparingLong(each -> each.condition().untilMs())
+            .thenComparingLong(RecordRun::first));
     private final long[] counts = new long[Phase.values().length];
     private long readyCount;
 
@@ -87,7 +89,8 @@ final class RecordRuns {
         if (begin != null && begin.last() >= last)
             return List.of(begin.part(first, last));
         List<RecordRun> found = new ArrayList<>();
-        for (RecordRun run = begin == null ? byFirst.ceiling(first) : begin; run != null && run.first() <= last; run = at(run.last() + 1))
+        for (RecordRun run = begin == null ? byFirst.ceiling(first) : begin; run != null
+                && run.first() <= last; run = at(run.last() + 1))
             found.add(run.part(Math.max(first, run.first()), Math.min(last, run.last())));
         return found;
     }

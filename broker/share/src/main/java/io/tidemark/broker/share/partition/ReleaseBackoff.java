@@ -39,6 +39,7 @@ record ReleaseBackoff(Mode mode, int delayMs, int maxDelayMs) {
     }
 
     private int meanMs(int deliveryCount) {
-        return Backoff.doubledMs(delayMs, maxDelayMs, mode == Mode.FIXED ? 0 : Math.max(0, deliveryCount - 1L));
+        return Backoff.doubledMs(delayMs, maxDelayMs,
+                mode == Mode.FIXED ? 0 : Math.max(0, deliveryCount - 1L));
     }
 }

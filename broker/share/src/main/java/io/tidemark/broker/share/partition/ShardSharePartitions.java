@@ -1,10 +1,10 @@
 package io.tidemark.broker.share.partition;
 
-import io.tidemark.common.metrics.ShardSlices;
 import io.tidemark.broker.replica.ReplicaMigrations;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.common.metrics.ShardSlices;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.PartitionRegistration;
@@ -211,12 +211,13 @@ public final class ShardSharePartitions {
 
     /** Returns the backlogs of the share partitions that have one, with their groups. Called by the thread of the metrics. */
     List<Map.Entry<String, Backlog>> readBacklogs() throws InterruptedException {
-        return ShardSlices.<SharePartitionId, Map.Entry<String, Backlog>>read(shard(), open::keySet, (id, rows) -> {
-            SharePartition partition = open.get(id);
-            Backlog backlog = partition == null ? Backlog.NONE : partition.backlog();
-            if (!backlog.equals(Backlog.NONE))
-                rows.add(Map.entry(id.groupId(), backlog));
-        });
+        return ShardSlices.<SharePartitionId, Map.Entry<String, Backlog>>read(shard(), open::keySet,
+                (id, rows) -> {
+                    SharePartition partition = open.get(id);
+                    Backlog backlog = partition == null ? Backlog.NONE : partition.backlog();
+                    if (!backlog.equals(Backlog.NONE))
+                        rows.add(Map.entry(id.groupId(), backlog));
+                });
     }
 
     /** Returns what groups have in flight here. */

@@ -1,10 +1,10 @@
 package io.tidemark.broker.share.partition;
 
-import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.broker.share.DeadLetters;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.ShareStateStore;
+import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.Failed;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.Found;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.Nothing;
@@ -237,7 +237,8 @@ final class SharePartition {
             return laterAgain();
         isFull = records.admission().next(rules).isEmpty();
         OrderedReads.Obstacle obstacle = reads.readOn(rules);
-        return taken != null || obstacle == null ? taken : overcome(obstacle.result(), records, obstacle.offset());
+        return taken != null || obstacle == null ? taken
+                : overcome(obstacle.result(), records, obstacle.offset());
     }
 
     private @Nullable TakenRecords takeReady(Acquisition wish, int maxBytes, InFlightRecords records,
@@ -270,10 +271,12 @@ final class SharePartition {
         orderedReads = null;
     }
 
-    private @Nullable TakenRecords takeWholeBatches(Acquisition wish, int maxBytes, InFlightRecords records, long from,
+    private @Nullable TakenRecords takeWholeBatches(Acquisition wish, int maxBytes, InFlightRecords records,
+            long from,
             DeliveryRules rules) {
         long offsets = records.endOfReady(wish.maxRecords()) - from;
-        SourceLog.ReadResult read = log.read(from, offsets, maxBytes, ports.rules().isReadCommitted(id.groupId()));
+        SourceLog.ReadResult read = log.read(from, offsets, maxBytes,
+                ports.rules().isReadCommitted(id.groupId()));
         if (!(read instanceof Found found))
             return overcome(read, records, from);
         TakenRecords taken = !wish.isFirst() && found.region().bytes() > maxBytes ? null
@@ -392,14 +395,16 @@ final class SharePartition {
         long nowMs = ports.nowMs();
         records.admission().update(nowMs, rules);
         writer.flush();
-        memory.set(BYTES + (long) (records.runCount() / RUNS_PER_STEP) * STEP_BYTES + (long) records.admission().entries() * KEY_BYTES);
+        memory.set(BYTES + (long) (records.runCount() / RUNS_PER_STEP) * STEP_BYTES
+                + (long) records.admission().entries() * KEY_BYTES);
         OptionalLong next = records.nextEventMs(nowMs);
         if (next.isPresent() && next.getAsLong() < timerMs)
             setTimer(next.getAsLong());
     }
 
     private void wakeIfReadable(InFlightRecords records, DeliveryRules rules) {
-        if (!waiting.isEmpty() && (records.readyCount() > 0 || (isFull && records.nextReadable(rules).isPresent())))
+        if (!waiting.isEmpty()
+                && (records.readyCount() > 0 || (isFull && records.nextReadable(rules).isPresent())))
             wake();
     }
 
@@ -440,12 +445,14 @@ final class SharePartition {
     /** Returns what is in flight; null while the state is being read. */
     @Nullable
     InFlightSummary summary() {
-        return state instanceof State.Open(InFlightRecords records, _) ? records.summary(ports.nowMs(), rules())
+        return state instanceof State.Open(InFlightRecords records, _)
+                ? records.summary(ports.nowMs(), rules())
                 : null;
     }
 
     Backlog backlog() {
-        return state instanceof State.Open(InFlightRecords records, _) ? records.backlog(rules()) : Backlog.NONE;
+        return state instanceof State.Open(InFlightRecords records, _) ? records.backlog(rules())
+                : Backlog.NONE;
     }
 
     private DeliveryRules rules() {

@@ -1,7 +1,5 @@
 package io.tidemark.broker.share.partition;
 
-import io.tidemark.common.metrics.MetricSource;
-import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.replica.MetadataCache;
@@ -11,9 +9,11 @@ import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.share.DeadLetters;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareStateStore;
+import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.replication.partition.CompanionTable;

@@ -142,7 +142,8 @@ final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
 
     private static List<StateBatch> batches(FieldReader fields) {
         return fields.compactArray(() -> new StateBatch(fields.int64(), fields.int64(),
-                DeliveryState.of(fields.int8()), fields.int16(), fields.tagged(RetryTime.TAG, fields::int64, StateBatch.NO_PAUSE)));
+                DeliveryState.of(fields.int8()), fields.int16(),
+                fields.tagged(RetryTime.TAG, fields::int64, StateBatch.NO_PAUSE)));
     }
 
     /** Reads the tagged fields of a value. */

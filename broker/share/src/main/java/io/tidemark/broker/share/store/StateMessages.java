@@ -1,6 +1,5 @@
 package io.tidemark.broker.share.store;
 
-import io.tidemark.broker.share.state.RetryTime;
 import io.tidemark.broker.share.DeliveryState;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
@@ -9,6 +8,7 @@ import io.tidemark.broker.share.ShareStateStore.SummaryResult;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
 import io.tidemark.broker.share.state.GroupLeadership;
+import io.tidemark.broker.share.state.RetryTime;
 import io.tidemark.broker.share.state.StartRewind;
 import io.tidemark.broker.share.state.StateRequest;
 import java.util.ArrayList;
@@ -162,10 +162,11 @@ final class StateMessages<T> {
                 .setLeaderEpoch(update.leaderEpoch()).setStartOffset(update.startOffset())
                 .setDeliveryCompleteCount(update.deliveryCompleteCount())
                 .setStateBatches(update.batches().stream()
-                        .map(each -> RetryTime.add(each.retryAtMs(), new WriteShareGroupStateRequestData.StateBatch()
-                                .setFirstOffset(each.firstOffset()).setLastOffset(each.lastOffset())
-                                .setDeliveryState(each.state().id())
-                                .setDeliveryCount((short) each.deliveryCount())))
+                        .map(each -> RetryTime.add(each.retryAtMs(),
+                                new WriteShareGroupStateRequestData.StateBatch()
+                                        .setFirstOffset(each.firstOffset()).setLastOffset(each.lastOffset())
+                                        .setDeliveryState(each.state().id())
+                                        .setDeliveryCount((short) each.deliveryCount())))
                         .toList()));
     }
 
@@ -195,7 +196,8 @@ final class StateMessages<T> {
         return new ReadResult.Found(new ShareState(result.stateEpoch(), result.startOffset(),
                 result.stateBatches().stream()
                         .map(each -> new StateBatch(each.firstOffset(), each.lastOffset(),
-                                DeliveryState.of(each.deliveryState()), each.deliveryCount(), RetryTime.read(each)))
+                                DeliveryState.of(each.deliveryState()), each.deliveryCount(),
+                                RetryTime.read(each)))
                         .toList()));
     }
 

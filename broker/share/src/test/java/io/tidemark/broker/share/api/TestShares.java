@@ -1,10 +1,10 @@
 package io.tidemark.broker.share.api;
 
-import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.share.MemoryShareStates;
+import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.broker.share.partition.SharePartitions;
 import io.tidemark.broker.share.session.ShareSessions;
 import io.tidemark.broker.share.state.ShareCoordinators;

@@ -39,7 +39,8 @@ class RecordDecoderTest {
     void aCutBatchHasTheSelectedRecordsAsTheyWereWritten(String codec) {
         Header[] headers = {new RecordHeader("trace", new byte[] {1}), new RecordHeader("empty", null)};
         SimpleRecord[] written = {new SimpleRecord(500, "a".getBytes(UTF_8), new byte[40_000]),
-            new SimpleRecord(100, new byte[0], null, headers), new SimpleRecord(900, "b".getBytes(UTF_8), new byte[1]),
+            new SimpleRecord(100, new byte[0], null, headers),
+            new SimpleRecord(900, "b".getBytes(UTF_8), new byte[1]),
             new SimpleRecord(300, null, new byte[40_000], headers)};
         DecodedRecords decoded = decode(1, batch(Compression.of(codec).build(), written));
         CutBatches cut = new CutBatches();
@@ -69,11 +70,13 @@ class RecordDecoderTest {
         byte[] otherKey = Arrays.copyOf(key, key.length);
         otherKey[key.length - 1] = 1;
         byte[] huge = new byte[5 * RecordDecoder.MAX_RECORD_BYTES];
-        DecodedRecords decoded = decode(0, batch(ZSTD, new SimpleRecord(key, huge), new SimpleRecord(key, null),
-                new SimpleRecord(otherKey, huge)));
+        DecodedRecords decoded = decode(0,
+                batch(ZSTD, new SimpleRecord(key, huge), new SimpleRecord(key, null),
+                        new SimpleRecord(otherKey, huge)));
 
         assertThat(at(decoded, 0).hasContent()).isFalse();
-        assertThat(at(decoded, 0).hash()).isEqualTo(at(decoded, 1).hash()).isNotEqualTo(at(decoded, 2).hash());
+        assertThat(at(decoded, 0).hash()).isEqualTo(at(decoded, 1).hash())
+                .isNotEqualTo(at(decoded, 2).hash());
         assertThat(decoded.name(at(decoded, 0)).prefix().size()).isEqualTo(BlockedKey.Name.MAX_BYTES);
         assertThat(decoded.heapBytes()).isLessThan(3L * key.length);
     }
@@ -82,8 +85,9 @@ class RecordDecoderTest {
     @ValueSource(ints = {0, 200})
     void aBatchThatExpandsALotIsDecodedInParts(int valueBytes) {
         int count = 4 * RecordDecoder.MAX_RECORDS;
-        ByteBuffer bytes = batch(ZSTD, Stream.generate(() -> new SimpleRecord(new byte[1], new byte[valueBytes]))
-                .limit(count).toArray(SimpleRecord[]::new));
+        ByteBuffer bytes = batch(ZSTD,
+                Stream.generate(() -> new SimpleRecord(new byte[1], new byte[valueBytes]))
+                        .limit(count).toArray(SimpleRecord[]::new));
         for (long next = 0; next < count;) {
             DecodedRecords part = decode(next, bytes);
             assertThat(part.end() - next).isLessThanOrEqualTo(RecordDecoder.MAX_RECORDS);
@@ -96,7 +100,8 @@ class RecordDecoderTest {
 
     @Test
     void recordsThatCannotBeDecompressedHaveUnknownKeys() {
-        ByteBuffer bytes = batch(ZSTD, new SimpleRecord(new byte[1], null), new SimpleRecord(new byte[2], null));
+        ByteBuffer bytes = batch(ZSTD, new SimpleRecord(new byte[1], null),
+                new SimpleRecord(new byte[2], null));
         Batches.withMaxTimestamp(bytes.putInt(RecordBatch.HEADER_BYTES, 0), 1);
         DecodedRecords decoded = decode(0, bytes);
         assertThat(Stream.of(at(decoded, 0), at(decoded, 1)))

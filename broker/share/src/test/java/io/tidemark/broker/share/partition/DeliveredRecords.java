@@ -22,7 +22,8 @@ final class DeliveredRecords {
             if (!batch.isValid())
                 continue;
             batch.forEach(each -> {
-                if (each.timestamp() != each.offset() || Long.parseLong(Utils.utf8(each.value())) != each.offset())
+                if (each.timestamp() != each.offset()
+                        || Long.parseLong(Utils.utf8(each.value())) != each.offset())
                     throw new AssertionError("record " + each.offset() + " has the content of another one");
                 keys.put(each.offset(), each.hasKey() ? Utils.utf8(each.key()) : ModelBatch.NO_KEY);
             });

@@ -19,7 +19,8 @@ import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
  * @param keys one for each offset; {@link #NO_KEY} for a record without one
  * @param isDamaged whether its checksum is wrong
  */
-record ModelBatch(long first, List<String> keys, boolean isDeliverable, Compression codec, boolean isDamaged) {
+record ModelBatch(long first, List<String> keys, boolean isDeliverable, Compression codec,
+        boolean isDamaged) {
     static final String NO_KEY = "";
 
     long last() {

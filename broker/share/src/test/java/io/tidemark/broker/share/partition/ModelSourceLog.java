@@ -1,27 +1,27 @@
 package io.tidemark.broker.share.partition;
 
-import io.tidemark.replication.record.RecordBatch;
-import io.tidemark.replication.record.MemoryFile;
-import org.apache.kafka.common.compress.Compression;
-import org.jspecify.annotations.Nullable;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.NavigableMap;
 import io.tidemark.replication.record.LogRegion;
+import io.tidemark.replication.record.MemoryFile;
+import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.SharedFile;
 import io.tidemark.replication.request.FoundOffset;
 import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.sim.SimulatedShard;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** The records of a partition, of which each leader has a view. */
 final class ModelSourceLog {
@@ -43,7 +43,8 @@ final class ModelSourceLog {
 
     /** Appends a batch; before it, some offsets are missing. */
     void append(int missing, int records, boolean isDeliverable) {
-        append(new ModelBatch(endOffset + missing, Collections.nCopies(records, ModelBatch.NO_KEY), isDeliverable,
+        append(new ModelBatch(endOffset + missing, Collections.nCopies(records, ModelBatch.NO_KEY),
+                isDeliverable,
                 Compression.NONE, false));
     }
 
@@ -78,7 +79,8 @@ final class ModelSourceLog {
     @Nullable
     ModelBatch batchAt(long offset) {
         Map.Entry<Long, ModelBatch> next = byLast.ceilingEntry(offset);
-        return next != null && next.getValue().isDeliverable() && next.getValue().first() <= offset ? next.getValue() : null;
+        return next != null && next.getValue().isDeliverable() && next.getValue().first() <= offset
+                ? next.getValue() : null;
     }
 
     /** Whether the compaction of any replica has removed a record. */
@@ -198,18 +200,21 @@ final class ModelSourceLog {
                 out.write(bytes.array(), bytes.arrayOffset(), bytes.limit());
                 missing -= isDeliverable ? each.last() + 1 - Math.max(offset, each.first()) : 0;
             }
-            return found.isEmpty() ? new ReadResult.Nothing() : new ReadResult.Found(open(out.toByteArray()), found);
+            return found.isEmpty() ? new ReadResult.Nothing()
+                    : new ReadResult.Found(open(out.toByteArray()), found);
         }
 
         private LogRegion open(byte[] bytes) {
             openRegions++;
-            return new LogRegion(new SharedFile(new MemoryFile(ByteBuffer.wrap(bytes), () -> openRegions--)), 0,
+            return new LogRegion(new SharedFile(new MemoryFile(ByteBuffer.wrap(bytes), () -> openRegions--)),
+                    0,
                     bytes.length, endOffset);
         }
 
         @Override
         public int size(long offset, int maxBytes) {
-            if (!(read(offset, Long.MAX_VALUE, maxBytes, false) instanceof ReadResult.Found(LogRegion region, _)))
+            if (!(read(offset, Long.MAX_VALUE, maxBytes,
+                    false) instanceof ReadResult.Found(LogRegion region, _)))
                 return 0;
             region.release();
             return region.bytes();

@@ -1,6 +1,5 @@
 package io.tidemark.broker.share.partition;
 
-import io.tidemark.broker.share.order.Decoders;
 import static io.tidemark.broker.share.partition.AcknowledgeType.ACCEPT;
 import static io.tidemark.broker.share.partition.AcknowledgeType.REJECT;
 import static io.tidemark.broker.share.partition.AcknowledgeType.RELEASE;
@@ -14,6 +13,7 @@ import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
+import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.sim.SeededRandomness;

@@ -1,10 +1,7 @@
 package io.tidemark.broker.share.partition;
 
-import org.apache.kafka.common.compress.Compression;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.stream.Stream;
-import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.sim.SeededRandomness;
@@ -17,8 +14,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +78,8 @@ final class SharePartitionWorld implements ShareGroupRules {
         view = log.elect();
         ReleaseBackoff backoff = new ReleaseBackoff(MODES.get(random.nextInt(MODES.size())),
                 500 + random.nextInt(3_000), MAX_PAUSE_MS);
-        rules = new DeliveryRules(2_000 + random.nextInt(10_000), 2 + random.nextInt(4), 5 + random.nextInt(100),
+        rules = new DeliveryRules(2_000 + random.nextInt(10_000), 2 + random.nextInt(4),
+                5 + random.nextInt(100),
                 true, true, backoff, random.nextInt(50), !random.oneIn(3));
         budget = random.oneIn(2) ? new MemoryBudget(0) : MemoryBudget.unlimited();
         decoders = new Decoders(this::runOnIo, 1, random.oneIn(2) ? 1 << 20 : random.nextInt(4_000),
@@ -153,7 +154,8 @@ final class SharePartitionWorld implements ShareGroupRules {
             }
             case 14 -> {
                 if (switchesOrdering && random.oneIn(4))
-                    rules = new DeliveryRules(rules.lockMs(), rules.deliveryLimit(), rules.maxInFlight(), true, true,
+                    rules = new DeliveryRules(rules.lockMs(), rules.deliveryLimit(), rules.maxInFlight(),
+                            true, true,
                             rules.backoff(), rules.maxBackingOff(), !rules.isOrdered());
             }
             case 15 -> {
@@ -175,10 +177,12 @@ final class SharePartitionWorld implements ShareGroupRules {
     private void append() {
         boolean isBurst = random.oneIn(8);
         List<String> keys = Stream
-                .generate(() -> isBurst ? "key-0" : random.oneIn(8) ? ModelBatch.NO_KEY : "key-" + random.nextInt(keyCount))
+                .generate(() -> isBurst ? "key-0"
+                        : random.oneIn(8) ? ModelBatch.NO_KEY : "key-" + random.nextInt(keyCount))
                 .limit(1 + random.nextInt(10)).toList();
         ModelBatch batch = new ModelBatch(log.endOffset() + (random.oneIn(5) ? random.nextInt(3) : 0), keys,
-                !random.oneIn(6), random.oneIn(10) ? Compression.gzip().build() : Compression.NONE, random.oneIn(100));
+                !random.oneIn(6), random.oneIn(10) ? Compression.gzip().build() : Compression.NONE,
+                random.oneIn(100));
         order.appended(batch);
         log.append(batch);
     }
@@ -272,7 +276,8 @@ final class SharePartitionWorld implements ShareGroupRules {
     }
 
     void acknowledged(Acknowledgement said, long sentMs, Errors error) {
-        if (error == Errors.NONE && said.type() == AcknowledgeType.RELEASE && rules.backoff().mode() != ReleaseBackoff.Mode.OFF)
+        if (error == Errors.NONE && said.type() == AcknowledgeType.RELEASE
+                && rules.backoff().mode() != ReleaseBackoff.Mode.OFF)
             LongStream.rangeClosed(said.first(), said.last()).forEach(
                     offset -> pausedUntilMs.put(offset, sentMs + rules.backoff().delayMs() * 3L / 4));
         if (error == Errors.NONE
@@ -288,7 +293,8 @@ final class SharePartitionWorld implements ShareGroupRules {
             throw new AssertionError(
                     "records from " + store.startOffset() + " to " + log.endOffset() + " are not decided");
         for (long offset = log.startOffset(); offset < log.endOffset(); offset++) {
-            if (log.batchAt(offset) != null && !log.isCompactedAnywhere(offset) && !triedToAccept.contains(offset) && !deadLetters.contains(offset))
+            if (log.batchAt(offset) != null && !log.isCompactedAnywhere(offset)
+                    && !triedToAccept.contains(offset) && !deadLetters.contains(offset))
                 throw new AssertionError("record " + offset + " is lost");
         }
     }

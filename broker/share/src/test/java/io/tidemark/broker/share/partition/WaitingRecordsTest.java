@@ -33,7 +33,8 @@ class WaitingRecordsTest implements ShareGroupRules {
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
     private final SimulatedShard shard = scheduler.shard("leader");
     private final ModelSourceLog log = new ModelSourceLog(shard);
-    private final ModelStateStore store = new ModelStateStore(new SeededRandomness(1), shard, scheduler.clock());
+    private final ModelStateStore store = new ModelStateStore(new SeededRandomness(1), shard,
+            scheduler.clock());
     private final List<Runnable> unwrittenLetters = new ArrayList<>();
     private MemoryBudget budget = MemoryBudget.unlimited();
     private Decoders decoders = new Decoders(shard, 1, 64 << 20, Decoders.HASH_BITS);
@@ -51,8 +52,10 @@ class WaitingRecordsTest implements ShareGroupRules {
     }
 
     private SharePartition create() {
-        return new SharePartition(ID, view, new SharePartition.Ports(shard, scheduler.clock(), new SeededRandomness(1),
-                store, (_, done) -> unwrittenLetters.add(done), this, budget, decoders), () -> {});
+        return new SharePartition(ID, view,
+                new SharePartition.Ports(shard, scheduler.clock(), new SeededRandomness(1),
+                        store, (_, done) -> unwrittenLetters.add(done), this, budget, decoders),
+                () -> {});
     }
 
     private void run(Runnable task) {
@@ -92,7 +95,8 @@ class WaitingRecordsTest implements ShareGroupRules {
                     return;
                 }
                 sent = List.copyOf(DeliveredRecords.keys(taken).keySet());
-                taken.acquired().forEach(each -> LongStream.rangeClosed(each.first(), each.last()).forEach(offsets::add));
+                taken.acquired().forEach(
+                        each -> LongStream.rangeClosed(each.first(), each.last()).forEach(offsets::add));
             }
         };
         run(fetch);
@@ -179,6 +183,16 @@ class WaitingRecordsTest implements ShareGroupRules {
         assertThat(take()).containsExactly(1L, 3L);
     }
 
+    @Test
+    void theOrderHoldsForOffsetsThatAnUncleanElectionHasLost() {
+        store.initialize(ID, 1, 1_000, _ -> {});
+        append("a");
+        elect();
+        assertThat(take()).isEmpty();
+        append("a", "a", "b");
+        assertThat(take()).containsExactly(1L, 3L);
+    }
+
     // ---- hot keys
 
     @Test
@@ -199,13 +213,15 @@ class WaitingRecordsTest implements ShareGroupRules {
         List<Long> first = take();
         acknowledge(ACCEPT, first.subList(1, first.size()));
 
-        assertThat(drain(ACCEPT)).hasSizeBetween(RecordAdmission.MAX_ENTRIES - 600, RecordAdmission.MAX_ENTRIES);
+        assertThat(drain(ACCEPT)).hasSizeBetween(RecordAdmission.MAX_ENTRIES - 600,
+                RecordAdmission.MAX_ENTRIES);
         assertThat(summary().backlog().isFull()).isTrue();
-        assertThat(summary().blockedKeys()).singleElement().extracting(InFlightSummary.KeyWait::key).satisfies(key -> {
-            assertThat(Objects.requireNonNull(key.name()).prefix().toStringUtf8()).isEqualTo("stuck");
-            assertThat(key.offset()).isZero();
-            assertThat(key.waiting()).isEqualTo(RecordAdmission.MAX_ENTRIES - 1);
-        });
+        assertThat(summary().blockedKeys()).singleElement().extracting(InFlightSummary.KeyWait::key)
+                .satisfies(key -> {
+                    assertThat(Objects.requireNonNull(key.name()).prefix().toStringUtf8()).isEqualTo("stuck");
+                    assertThat(key.offset()).isZero();
+                    assertThat(key.waiting()).isEqualTo(RecordAdmission.MAX_ENTRIES - 1);
+                });
         assertThat(budget.usedBytes()).isLessThan(10 << 20);
 
         elect();
@@ -265,7 +281,8 @@ class WaitingRecordsTest implements ShareGroupRules {
         List<Long> held = new ArrayList<>();
         for (List<Long> got = take(); !got.isEmpty(); got = take())
             held.addAll(got);
-        assertThat(held).as("retries within the limit of locks").hasSize(2_000).allMatch(each -> each < 5_000);
+        assertThat(held).as("retries within the limit of locks").hasSize(2_000)
+                .allMatch(each -> each < 5_000);
     }
 
     @ParameterizedTest
@@ -303,7 +320,8 @@ class WaitingRecordsTest implements ShareGroupRules {
 
     @Override
     public DeliveryRules of(String groupId) {
-        return new DeliveryRules(LOCK_MS, 10, 2_000, true, true, new ReleaseBackoff(backoff, PAUSE_MS, 60_000),
+        return new DeliveryRules(LOCK_MS, 10, 2_000, true, true,
+                new ReleaseBackoff(backoff, PAUSE_MS, 60_000),
                 maxBackingOff, isOrdered);
     }
 

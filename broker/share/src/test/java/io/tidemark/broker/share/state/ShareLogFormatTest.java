@@ -1,9 +1,9 @@
 package io.tidemark.broker.share.state;
 
-import io.tidemark.broker.coordinator.FieldReader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.broker.coordinator.FieldReader;
 import io.tidemark.broker.share.DeliveryState;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.StateBatch;
@@ -74,7 +74,8 @@ class ShareLogFormatTest {
         FieldReader earlier = new FieldReader(value(update));
         earlier.skip(Short.BYTES + 2 * Integer.BYTES + Long.BYTES);
         assertThat(earlier.structures(
-                () -> new StateBatch(earlier.int64(), earlier.int64(), DeliveryState.of(earlier.int8()), earlier.int16())))
+                () -> new StateBatch(earlier.int64(), earlier.int64(), DeliveryState.of(earlier.int8()),
+                        earlier.int16())))
                 .containsExactly(new StateBatch(110, 111, DeliveryState.AVAILABLE, 2));
         assertThat(earlier.tagged(0, earlier::int32, -1)).isEqualTo(6);
     }

@@ -38,7 +38,8 @@ final class WaitingRecordFindings {
     }
 
     private Stream<HealthFinding> fullPartitions() {
-        List<SharedPartition> full = group.partitions().stream().filter(each -> status(each).getFull()).toList();
+        List<SharedPartition> full = group.partitions().stream().filter(each -> status(each).getFull())
+                .toList();
         if (full.isEmpty())
             return Stream.empty();
         long blocked = full.stream().mapToLong(each -> status(each).getBlocked()).sum();
@@ -49,7 +50,8 @@ final class WaitingRecordFindings {
                         + " until earlier ones are decided.",
                 "Of those, %s wait for an earlier record of their key and %s for a retry, and the leader keeps no more."
                         .formatted(ConsoleText.number(blocked), ConsoleText.number(backingOff)),
-                (blocked >= backingOff ? "Fix or reject the records that block their keys, or spread a hot key."
+                (blocked >= backingOff
+                        ? "Fix or reject the records that block their keys, or spread a hot key."
                         : "Fix the cause of the retries, or raise share.partition.max.backoff.records of the group.")
                         + " The limit is lower on a broker that is short of memory.budget.sessions.bytes.")
                 .affecting(names));
@@ -58,7 +60,8 @@ final class WaitingRecordFindings {
     private Stream<HealthFinding> blockedKeys() {
         return group.partitions().stream()
                 .flatMap(partition -> status(partition).getBlockedKeysList().stream()
-                        .filter(key -> status(partition).getFull() || isStuck(key) || key.getWaiting() >= MANY_RECORDS)
+                        .filter(key -> status(partition).getFull() || isStuck(key)
+                                || key.getWaiting() >= MANY_RECORDS)
                         .map(key -> new KeyOfPartition(partition, key)))
                 .sorted(Comparator.comparingLong(each -> -each.key().getWaiting())).limit(MAX_KEYS)
                 .map(each -> blockedKey(each.partition(), each.key()));
@@ -74,9 +77,12 @@ final class WaitingRecordFindings {
                 "%s has %s of %s behind offset %d.".formatted(partition.name(),
                         ConsoleText.count(key.getWaiting(), "record"), name(key), key.getOffset()),
                 "The group is ordered by key. That record has been the first of its key for %s, and was delivered %s."
-                        .formatted(Wording.duration(key.getWaitedMs()), ConsoleText.count(key.getDeliveries(), "time"))
-                        + (key.hasKey() ? "" : " To see the key, a client needs Read on the topic, and the batch must be intact."),
-                isStuck(key) ? "Look for that offset in the logs of the members. A member that rejects it frees the key."
+                        .formatted(Wording.duration(key.getWaitedMs()),
+                                ConsoleText.count(key.getDeliveries(), "time"))
+                        + (key.hasKey() ? ""
+                                : " To see the key, a client needs Read on the topic, and the batch must be intact."),
+                isStuck(key)
+                        ? "Look for that offset in the logs of the members. A member that rejects it frees the key."
                         : "Records of one key are processed one at a time, so more members do not help: use finer keys.")
                 .affecting(PartitionNames.ofNames(List.of(partition.name())));
     }
@@ -87,7 +93,9 @@ final class WaitingRecordFindings {
         ByteString bytes = key.getKey();
         boolean isText = bytes.isValidUtf8() && bytes.toStringUtf8().codePoints().noneMatch(
                 each -> Character.isISOControl(each) || ConsoleText.isUnsafe(each));
-        return "the key " + (isText ? '"' + bytes.toStringUtf8() + '"' : "0x" + HexFormat.of().formatHex(bytes.toByteArray()))
+        return "the key "
+                + (isText ? '"' + bytes.toStringUtf8() + '"'
+                        : "0x" + HexFormat.of().formatHex(bytes.toByteArray()))
                 + (key.getKeyBytes() > bytes.size() ? "... (" + key.getKeyBytes() + " bytes)" : "");
     }
 

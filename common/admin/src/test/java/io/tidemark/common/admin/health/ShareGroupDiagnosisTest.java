@@ -1,15 +1,15 @@
 package io.tidemark.common.admin.health;
 
-import static org.assertj.core.api.Assertions.tuple;
-import java.util.stream.Stream;
-import io.tidemark.common.status.BlockedKeyStatus;
-import com.google.protobuf.ByteString;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import com.google.protobuf.ByteString;
 import io.tidemark.common.admin.health.ObservedShareGroup.LetterTopic;
 import io.tidemark.common.admin.health.ObservedShareGroup.SharedPartition;
+import io.tidemark.common.status.BlockedKeyStatus;
 import io.tidemark.common.status.SharePartitionStatus;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -65,29 +65,36 @@ class ShareGroupDiagnosisTest {
     }
 
     private static SharePartitionStatus.Builder blocked(BlockedKeyStatus.Builder key) {
-        return SharePartitionStatus.newBuilder().setBlocked(key.getWaiting()).addBlockedKeys(key.setOffset(71));
+        return SharePartitionStatus.newBuilder().setBlocked(key.getWaiting())
+                .addBlockedKeys(key.setOffset(71));
     }
 
     private static BlockedKeyStatus.Builder key(ByteString key) {
-        return BlockedKeyStatus.newBuilder().setKey(key).setKeyBytes(key.size()).setWaiting(3).setDeliveries(1);
+        return BlockedKeyStatus.newBuilder().setKey(key).setKeyBytes(key.size()).setWaiting(3)
+                .setDeliveries(1);
     }
 
     @Test
     void aKeyIsNamedOnlyIfItIsStuckOrHot() {
         BlockedKeyStatus.Builder key = key(ByteString.copyFromUtf8("customer-7"));
         assertThat(diagnose(1, null, partition(true, blocked(key)))).isEmpty();
-        for (BlockedKeyStatus.Builder each : List.of(key.clone().setDeliveries(2), key.clone().setWaitedMs(20_000),
+        for (BlockedKeyStatus.Builder each : List.of(key.clone().setDeliveries(2),
+                key.clone().setWaitedMs(20_000),
                 key.clone().setWaiting(5_000)))
             assertThat(diagnose(1, null, partition(true, blocked(each)))).singleElement()
                     .matches(finding -> finding.severity() == Severity.NOTICE)
-                    .matches(finding -> finding.text().contains("of the key \"customer-7\" behind offset 71"));
+                    .matches(
+                            finding -> finding.text().contains("of the key \"customer-7\" behind offset 71"));
     }
 
     @Test
     void aKeyIsShownAsHarmlessTextOrNotAtAll() {
-        assertThat(Stream.of(key(ByteString.copyFromUtf8("a\u001b[2J")), key(ByteString.fromHex("ff00")).setKeyBytes(99),
-                key(ByteString.EMPTY).clearKey())
-                .map(each -> diagnose(1, null, partition(true, blocked(each.setDeliveries(2)))).getFirst().text()))
+        assertThat(Stream
+                .of(key(ByteString.copyFromUtf8("a\u001b[2J")),
+                        key(ByteString.fromHex("ff00")).setKeyBytes(99),
+                        key(ByteString.EMPTY).clearKey())
+                .map(each -> diagnose(1, null, partition(true, blocked(each.setDeliveries(2)))).getFirst()
+                        .text()))
                 .satisfiesExactly(each -> assertThat(each).contains("the key 0x611b5b324a behind"),
                         each -> assertThat(each).contains("the key 0xff00... (99 bytes) behind"),
                         each -> assertThat(each).contains("of one key behind", "needs Read on the topic"));
@@ -95,9 +102,11 @@ class ShareGroupDiagnosisTest {
 
     @Test
     void aPartitionThatIsFullOfWaitingRecordsIsDegraded() {
-        assertThat(diagnose(1, null, partition(true, blocked(key(ByteString.copyFromUtf8("hot"))).setFull(true))))
+        assertThat(diagnose(1, null,
+                partition(true, blocked(key(ByteString.copyFromUtf8("hot"))).setFull(true))))
                 .extracting(HealthFinding::code, HealthFinding::severity)
-                .containsExactly(tuple("lookAheadFull", Severity.DEGRADED), tuple("keyBlocked", Severity.NOTICE));
+                .containsExactly(tuple("lookAheadFull", Severity.DEGRADED),
+                        tuple("keyBlocked", Severity.NOTICE));
         assertThat(diagnose(1, null,
                 partition(true, SharePartitionStatus.newBuilder().setFull(true).setBackingOff(12_000))))
                 .singleElement().matches(each -> each.text().contains("share.partition.max.backoff.records"));

@@ -80,7 +80,9 @@ public final class KnownFeatures {
 
     /** The features with which a broker registers. */
     public static final List<SupportedFeature> OF_BROKERS = Stream
-            .concat(ALL.stream(), Stream.of(feature(MIRROR_REVISION, 1, 1), feature(WRITE_SETTINGS, 1, 1), feature(SHARE_ORDERING, 1, 1)))
+            .concat(ALL.stream(),
+                    Stream.of(feature(MIRROR_REVISION, 1, 1), feature(WRITE_SETTINGS, 1, 1),
+                            feature(SHARE_ORDERING, 1, 1)))
             .toList();
 
     /** The features that a controller announces to the other voters. */

@@ -63,7 +63,8 @@ class WriteSettingsTest {
     private void upgrade() {
         image = image.replay(Events.fenced(0, image.brokers().lastEpoch()));
         long epoch = image.brokers().lastEpoch() + 1;
-        image = image.replay(Events.record().setBrokerRegistered(Events.registration(0, epoch).addAllFeatures(KnownFeatures.OF_BROKERS))
+        image = image.replay(Events.record()
+                .setBrokerRegistered(Events.registration(0, epoch).addAllFeatures(KnownFeatures.OF_BROKERS))
                 .build()).replay(Events.unfenced(0, epoch));
     }
 

@@ -5,9 +5,7 @@ import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.ShareStateStore;
 import io.tidemark.broker.share.order.Decoders;
-import io.tidemark.broker.share.partition.SourceLog.ReadResult.Failed;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.Found;
-import io.tidemark.broker.share.partition.SourceLog.ReadResult.Nothing;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.OutOfRange;
 import io.tidemark.common.budget.MemoryAccount;
 import io.tidemark.common.budget.MemoryBudget;
@@ -62,7 +60,7 @@ final class SharePartition {
     private sealed interface State {
         record Loading() implements State {}
 
-        record Open(InFlightRecords records, StateWriter writer) implements State {}
+        record Open(InFlightRecords records, StateWriter writer, FetchReads reads) implements State {}
 
         record Ended(Errors why) implements State {}
     }
@@ -77,11 +75,6 @@ final class SharePartition {
     private final StateLoader loader;
     private final MemoryAccount memory;
 
-    /** Null unless the group was ordered at the last fetch. */
-    private @Nullable OrderedReads orderedReads;
-
-    /** Whether somebody waits because too many records are undecided. */
-    private boolean isFull;
     private Shard.Timer timer = () -> {};
     private long timerMs = Long.MAX_VALUE;
 
@@ -107,7 +100,10 @@ final class SharePartition {
         InFlightRecords records = new InFlightRecords(found, rules(), ports);
         StateWriter writer = new StateWriter(id, log, ports, found, records, new StateWriter.Callbacks(
                 this::changed, this::wake, this::endIfIdle, () -> end(Errors.NOT_LEADER_OR_FOLLOWER)));
-        state = new State.Open(records, writer);
+        state = new State.Open(records, writer, new FetchReads(id.groupId(), records, log, ports, () -> {
+            changed();
+            onLogChanged();
+        }));
         if (!found.batches().isEmpty())
             resetBeyondLogEnd(records);
         writer.writeDeadLetters(records.archiving());
@@ -129,7 +125,7 @@ final class SharePartition {
     private void endIfIdle() {
         if (!sessions.isEmpty())
             return;
-        boolean isSettled = !(state instanceof State.Open(InFlightRecords records, StateWriter writer))
+        boolean isSettled = !(state instanceof State.Open(InFlightRecords records, StateWriter writer, _))
                 || (writer.isIdle() && records.archiving().isEmpty()
                         && records.nextEventMs(ports.nowMs()).isEmpty());
         if (isSettled)
@@ -139,7 +135,7 @@ final class SharePartition {
     void join(long session) {
         if (!sessions.add(session))
             return;
-        if (state instanceof State.Open(_, StateWriter writer))
+        if (state instanceof State.Open(_, StateWriter writer, _))
             writer.verifyState();
         else
             loader.clearStateMissing();
@@ -154,7 +150,7 @@ final class SharePartition {
     /** Takes back what a session has, since it has ended or may not read this partition any more. */
     void leave(long session) {
         sessions.remove(session);
-        if (state instanceof State.Open(InFlightRecords records, _))
+        if (state instanceof State.Open(InFlightRecords records, _, _))
             records.releaseAll(session, ports.nowMs(), rules());
         changed();
         endIfIdle();
@@ -164,14 +160,14 @@ final class SharePartition {
 
     /** Returns the size of what could be read now, up to a limit; 0 if there is nothing. */
     int readableBytes(int maxBytes) {
-        if (checkLeader() != Errors.NONE || !(state instanceof State.Open(InFlightRecords records, _)))
+        if (checkLeader() != Errors.NONE || !(state instanceof State.Open(InFlightRecords records, _, _)))
             return 0;
         OptionalLong from = records.nextReadable(rules());
         return from.isEmpty() ? 0 : log.size(from.getAsLong(), maxBytes);
     }
 
     SessionHoldings holdings(long session) {
-        return state instanceof State.Open(InFlightRecords records, _)
+        return state instanceof State.Open(InFlightRecords records, _, _)
                 ? records.holdings(session, rules()) : SessionHoldings.NONE;
     }
 
@@ -189,18 +185,18 @@ final class SharePartition {
         // The state is kept: after a failure of the whole network this broker may still lead.
         if (log.redirectIfIsolated())
             return TakenRecords.failed(Errors.NOT_LEADER_OR_FOLLOWER);
-        if (!(state instanceof State.Open(InFlightRecords records, StateWriter writer))
+        if (!(state instanceof State.Open(InFlightRecords records, StateWriter writer, FetchReads reads))
                 || !writer.proveLeadership())
             return null;
         records.deletedBelow(log.startOffset());
         DeliveryRules rules = rules();
         records.admission().update(ports.nowMs(), rules);
-        TakenRecords taken = rules.isOrdered() ? takeByKey(wish, maxBytes, records, writer, rules)
-                : takeUnordered(wish, maxBytes, records, rules);
+        TakenRecords taken = rules.isOrdered() && !writer.awaitSoleLeadership() ? null
+                : reads.take(wish, maxBytes, rules);
         settle(records, writer, rules);
         // Others may wait although there is more than this session wanted.
         if (taken != null)
-            wakeIfReadable(records, rules);
+            wakeIfReadable(reads, rules);
         return taken;
     }
 
@@ -210,125 +206,6 @@ final class SharePartition {
         return loader.isStateMissing() && state instanceof State.Loading
                 ? TakenRecords.failed(Errors.UNKNOWN_SERVER_ERROR)
                 : null;
-    }
-
-    private @Nullable TakenRecords takeUnordered(Acquisition wish, int maxBytes, InFlightRecords records,
-            DeliveryRules rules) {
-        closeOrderedReads();
-        OptionalLong from = records.nextReadable(rules);
-        isFull = from.isEmpty();
-        if (!wish.allowsLastDelivery() && records.isLastChanceNext(rules))
-            return TakenRecords.deferred();
-        return isFull ? null : takeWholeBatches(wish, maxBytes, records, from.orElseThrow(), rules);
-    }
-
-    private @Nullable TakenRecords takeByKey(Acquisition wish, int maxBytes, InFlightRecords records,
-            StateWriter writer, DeliveryRules rules) {
-        if (!writer.awaitSoleLeadership())
-            return null;
-        OrderedReads reads = orderedReads(records);
-        reads.admit(wish, rules);
-        if (!wish.allowsLastDelivery() && records.isLastChanceNext(rules))
-            return TakenRecords.deferred();
-        long changes = records.changes();
-        TakenRecords taken = takeReady(wish, maxBytes, records, reads, rules);
-        // It may have found only records that compaction has removed.
-        if (taken == null && records.changes() > changes)
-            return laterAgain();
-        isFull = records.admission().next(rules).isEmpty();
-        OrderedReads.Obstacle obstacle = reads.readOn(rules);
-        return taken != null || obstacle == null ? taken
-                : overcome(obstacle.result(), records, obstacle.offset());
-    }
-
-    private @Nullable TakenRecords takeReady(Acquisition wish, int maxBytes, InFlightRecords records,
-            OrderedReads reads, DeliveryRules rules) {
-        long first = records.ready().isEmpty() ? Long.MAX_VALUE : records.ready().getFirst().first();
-        if (first >= records.admission().deliverableEnd())
-            return null;
-        if (!reads.needsWholeBatch(first))
-            return reads.cut(wish, maxBytes, rules);
-        TakenRecords taken = takeWholeBatches(wish, maxBytes, records, first, rules);
-        if (taken != null)
-            ports.decoders().countUncut();
-        return taken;
-    }
-
-    private OrderedReads orderedReads(InFlightRecords records) {
-        if (orderedReads != null && orderedReads.isOutdated())
-            closeOrderedReads();
-        if (orderedReads == null)
-            orderedReads = new OrderedReads(id.groupId(), records, log, ports, () -> {
-                changed();
-                onLogChanged();
-            });
-        return orderedReads;
-    }
-
-    private void closeOrderedReads() {
-        if (orderedReads != null)
-            orderedReads.close();
-        orderedReads = null;
-    }
-
-    private @Nullable TakenRecords takeWholeBatches(Acquisition wish, int maxBytes, InFlightRecords records,
-            long from,
-            DeliveryRules rules) {
-        long offsets = records.endOfReady(wish.maxRecords()) - from;
-        SourceLog.ReadResult read = log.read(from, offsets, maxBytes,
-                ports.rules().isReadCommitted(id.groupId()));
-        if (!(read instanceof Found found))
-            return overcome(read, records, from);
-        TakenRecords taken = !wish.isFirst() && found.region().bytes() > maxBytes ? null
-                : give(records.acquire(wish, from, found.batches(), ports.nowMs(), rules), found, rules);
-        found.region().release();
-        return taken;
-    }
-
-    /** Handles a read that has found no records. */
-    private @Nullable TakenRecords overcome(SourceLog.ReadResult read, InFlightRecords records, long from) {
-        return switch (read) {
-            case Found _ -> throw new IllegalArgumentException("The read has found records.");
-            case Nothing _ -> null;
-            case OutOfRange range -> follow(range, records, from);
-            case Failed(Errors error) -> TakenRecords.failed(error);
-        };
-    }
-
-    /** Follows a log whose ends have moved; the next read finds what there is. */
-    private @Nullable TakenRecords follow(OutOfRange range, InFlightRecords records, long from) {
-        records.deletedBelow(range.logStartOffset());
-        if (from > range.logEndOffset()) {
-            records.lostFrom(range.logEndOffset());
-            closeOrderedReads();
-        }
-        return laterAgain();
-    }
-
-    /** Returns the batches in which a session has records; null if it has got none. */
-    private @Nullable TakenRecords give(List<AcquiredRange> acquired, Found found, DeliveryRules rules) {
-        // There may have been only transaction markers, for example.
-        if (acquired.isEmpty())
-            return laterAgain();
-        long first = acquired.getFirst().first();
-        long last = acquired.getLast().last();
-        int begin = found.region().bytes();
-        int end = 0;
-        for (ReadBatch each : found.batches()) {
-            if (each.last() < first || each.first() > last)
-                continue;
-            begin = Math.min(begin, each.position());
-            end = each.position() + each.bytes();
-        }
-        log.sent(end - begin);
-        return new TakenRecords(Errors.NONE, found.region().retainedSlice(begin, end - begin), acquired,
-                Delivery.isSuspect(acquired.getFirst().deliveryCount() - 1, rules.deliveryLimit()));
-    }
-
-    /** Lets the sessions take again in a task of its own: the next read continues elsewhere. */
-    private @Nullable TakenRecords laterAgain() {
-        ports.shard().execute(this::onLogChanged);
-        return null;
     }
 
     /** Runs a task once, when there may be more to take. */
@@ -370,7 +247,7 @@ final class SharePartition {
     void acknowledge(long session, List<Acknowledgement> all, Consumer<Errors> callback) {
         Errors error = checkLeader();
         if (error == Errors.NONE
-                && state instanceof State.Open(InFlightRecords records, StateWriter writer)) {
+                && state instanceof State.Open(InFlightRecords records, StateWriter writer, _)) {
             error = records.acknowledge(session, all, ports.nowMs(), rules());
             if (error == Errors.NONE) {
                 writer.whenStored(callback);
@@ -383,11 +260,11 @@ final class SharePartition {
 
     /** Called when records have changed for another reason than a delivery. */
     private void changed() {
-        if (!(state instanceof State.Open(InFlightRecords records, StateWriter writer)))
+        if (!(state instanceof State.Open(InFlightRecords records, StateWriter writer, FetchReads reads)))
             return;
         DeliveryRules rules = rules();
         settle(records, writer, rules);
-        wakeIfReadable(records, rules);
+        wakeIfReadable(reads, rules);
     }
 
     /** Admits what has room now, stores what has changed, and sets the timer. */
@@ -402,9 +279,8 @@ final class SharePartition {
             setTimer(next.getAsLong());
     }
 
-    private void wakeIfReadable(InFlightRecords records, DeliveryRules rules) {
-        if (!waiting.isEmpty()
-                && (records.readyCount() > 0 || (isFull && records.nextReadable(rules).isPresent())))
+    private void wakeIfReadable(FetchReads reads, DeliveryRules rules) {
+        if (!waiting.isEmpty() && reads.mayHaveMore(rules))
             wake();
     }
 
@@ -413,7 +289,7 @@ final class SharePartition {
         timerMs = atMs;
         timer = ports.shard().schedule(atMs - ports.nowMs(), () -> {
             timerMs = Long.MAX_VALUE;
-            if (!(state instanceof State.Open(InFlightRecords records, _)))
+            if (!(state instanceof State.Open(InFlightRecords records, _, _)))
                 return;
             long expired = records.expire(ports.nowMs(), rules());
             if (expired > 0)
@@ -433,11 +309,12 @@ final class SharePartition {
         state = new State.Ended(why);
         memory.close();
         loader.cancel();
-        closeOrderedReads();
         timer.cancel();
         log.close();
-        if (before instanceof State.Open(_, StateWriter writer))
+        if (before instanceof State.Open(_, StateWriter writer, FetchReads reads)) {
+            reads.close();
             writer.end(why);
+        }
         whenEnded.run();
         wake();
     }
@@ -445,13 +322,13 @@ final class SharePartition {
     /** Returns what is in flight; null while the state is being read. */
     @Nullable
     InFlightSummary summary() {
-        return state instanceof State.Open(InFlightRecords records, _)
+        return state instanceof State.Open(InFlightRecords records, _, _)
                 ? records.summary(ports.nowMs(), rules())
                 : null;
     }
 
     Backlog backlog() {
-        return state instanceof State.Open(InFlightRecords records, _) ? records.backlog(rules())
+        return state instanceof State.Open(InFlightRecords records, _, _) ? records.backlog(rules())
                 : Backlog.NONE;
     }
 

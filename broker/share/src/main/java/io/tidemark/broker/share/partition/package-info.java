@@ -11,6 +11,8 @@
  * one write at a time for each share partition, which has the changes of all consumers since the last one. {@code
  * Succession} keeps a leader that was replaced from giving out what its successor has seen accepted.
  *
+ * <p>{@code RecordAdmission} holds back the records that wait for a retry or, in an ordered group, for their key.
+ *
  * <p>All of this is owned by the shard of the partition.
  */
 @NullMarked

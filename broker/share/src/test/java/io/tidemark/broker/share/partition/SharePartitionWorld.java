@@ -237,7 +237,13 @@ final class SharePartitionWorld implements ShareGroupRules {
     }
 
     private void checkContents(TakenRecords taken) {
+        int openRegions = log.openRegions();
         Map<Long, String> keys = DeliveredRecords.keys(taken);
+        boolean isCut = log.openRegions() == openRegions;
+        List<Long> acquired = taken.acquired().stream()
+                .flatMap(each -> LongStream.rangeClosed(each.first(), each.last()).boxed()).toList();
+        if (isCut && !List.copyOf(keys.keySet()).equals(acquired))
+            throw new AssertionError("the batches for " + acquired + " have " + keys.keySet());
         for (AcquiredRange range : taken.acquired()) {
             for (long offset = range.first(); offset <= range.last(); offset++) {
                 ModelBatch batch = log.batchAt(offset);

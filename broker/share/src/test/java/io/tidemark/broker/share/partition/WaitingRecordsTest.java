@@ -184,6 +184,29 @@ class WaitingRecordsTest implements ShareGroupRules {
     }
 
     @Test
+    void eachOfSeveralHeldRecordsOfAKeyNeedsAStoredDecision() {
+        isOrdered = false;
+        append("a", "a");
+        elect();
+        assertThat(take()).containsExactly(0L, 1L);
+        isOrdered = true;
+        append("b", "a");
+        assertThat(take()).containsExactly(2L);
+
+        List<Boolean> isStoredAtDelivery = new ArrayList<>();
+        shard.run(() -> {
+            partition.awaitMore(() -> isStoredAtDelivery.add(store.isDecided(1)));
+            partition.acknowledge(1, List.of(new Acknowledgement(0, 0, ACCEPT)), _ -> {});
+            // By then the first write is on its way.
+            shard.execute(
+                    () -> partition.acknowledge(1, List.of(new Acknowledgement(1, 1, ACCEPT)), _ -> {}));
+        });
+        scheduler.runForMs(100, 10_000);
+        assertThat(isStoredAtDelivery).containsExactly(true);
+        assertThat(take()).containsExactly(3L);
+    }
+
+    @Test
     void theOrderHoldsForOffsetsThatAnUncleanElectionHasLost() {
         store.initialize(ID, 1, 1_000, _ -> {});
         append("a");

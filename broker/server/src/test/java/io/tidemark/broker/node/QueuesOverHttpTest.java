@@ -168,6 +168,26 @@ class QueuesOverHttpTest {
         assertThat(consumed).containsExactlyInAnyOrder("native 0", "native 1");
     }
 
+    @Test
+    void anOrderedGroupGivesOutTheNextRecordOfAKeyOnlyOnceTheEarlierOneIsDecided() throws Exception {
+        createQueue("ordered", 1, 30_000);
+        configure("ordered", "share.ordering", "key");
+        node.post(ROOT, "/topics/ordered", RecordsNode.V2_TEXT, """
+                {"records": [{"key": "a", "value": "a1"}, {"key": "a", "value": "a2"},
+                             {"key": "b", "value": "b1"}]}""").ok();
+
+        JsonNode first = receive(ROOT, "ordered", 10, PATIENT_MS).get().ok();
+        assertThat(texts(first)).containsExactly("a1", "b1");
+        settle(ROOT, "ordered", "release", first.findValue("receipt").asText()).ok();
+        JsonNode retried = receive(ROOT, "ordered", 10, PATIENT_MS).get().ok();
+        assertThat(texts(retried)).containsExactly("a1");
+        CompletableFuture<Answer> waiting = receive(ROOT, "ordered", 10, PATIENT_MS);
+        assertThat(texts(receive(ROOT, "ordered", 10, 0).get().ok())).isEmpty();
+        settle(ROOT, "ordered", "accept", retried.findValue("receipt").asText()).ok();
+
+        assertThat(texts(waiting.get().ok())).containsExactly("a2");
+    }
+
     private ShareGroupDescription describe(String group) throws Exception {
         return Objects.requireNonNull(node.admin.describeShareGroups(List.of(group)).all().get().get(group));
     }

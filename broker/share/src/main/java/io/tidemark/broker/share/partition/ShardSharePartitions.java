@@ -4,6 +4,7 @@ import io.tidemark.broker.replica.ReplicaMigrations;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.common.metrics.ShardSlices;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.PartitionRegistration;
@@ -206,6 +207,17 @@ public final class ShardSharePartitions {
             if (partition != null)
                 action.accept(partition);
         }
+    }
+
+    /** Returns the backlogs of the share partitions that have one, with their groups. Called by the thread of the metrics. */
+    List<Map.Entry<String, Backlog>> readBacklogs() throws InterruptedException {
+        return ShardSlices.<SharePartitionId, Map.Entry<String, Backlog>>read(shard(), open::keySet,
+                (id, rows) -> {
+                    SharePartition partition = open.get(id);
+                    Backlog backlog = partition == null ? Backlog.NONE : partition.backlog();
+                    if (!backlog.equals(Backlog.NONE))
+                        rows.add(Map.entry(id.groupId(), backlog));
+                });
     }
 
     /** Returns what groups have in flight here. */

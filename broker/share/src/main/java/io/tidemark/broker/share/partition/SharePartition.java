@@ -4,9 +4,8 @@ import io.tidemark.broker.share.DeadLetters;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.ShareStateStore;
-import io.tidemark.broker.share.partition.SourceLog.ReadResult.Failed;
+import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.Found;
-import io.tidemark.broker.share.partition.SourceLog.ReadResult.Nothing;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.OutOfRange;
 import io.tidemark.common.budget.MemoryAccount;
 import io.tidemark.common.budget.MemoryBudget;
@@ -46,9 +45,12 @@ final class SharePartition {
     private static final int RUNS_PER_STEP = 16;
     private static final int STEP_BYTES = RUNS_PER_STEP * 150;
 
+    /** The heap of a key in an ordered group, or of neighbouring records that wait for one. */
+    private static final int KEY_BYTES = 150;
+
     /** What a share partition uses. */
     record Ports(Shard shard, Clock clock, Randomness randomness, ShareStateStore store,
-            DeadLetters deadLetters, ShareGroupRules rules, MemoryBudget budget) {
+            DeadLetters deadLetters, ShareGroupRules rules, MemoryBudget budget, Decoders decoders) {
         /** Returns the monotonic time. */
         long nowMs() {
             return clock.monotonicMs();
@@ -58,7 +60,7 @@ final class SharePartition {
     private sealed interface State {
         record Loading() implements State {}
 
-        record Open(InFlightRecords records, StateWriter writer) implements State {}
+        record Open(InFlightRecords records, StateWriter writer, FetchReads reads) implements State {}
 
         record Ended(Errors why) implements State {}
     }
@@ -74,8 +76,6 @@ final class SharePartition {
     private final MemoryAccount memory;
     private final DetachedLocks detached = new DetachedLocks();
 
-    /** Whether somebody waits because too many records are undecided. */
-    private boolean isFull;
     private Shard.Timer timer = () -> {};
     private long timerMs = Long.MAX_VALUE;
 
@@ -98,13 +98,17 @@ final class SharePartition {
     }
 
     private void open(ShareState found) {
-        InFlightRecords records = new InFlightRecords(found, rules().deliveryLimit(), ports.randomness());
+        InFlightRecords records = new InFlightRecords(found, rules(), ports);
         StateWriter writer = new StateWriter(id, log, ports, found, records, new StateWriter.Callbacks(
                 this::changed, this::wake, this::endIfIdle, () -> end(Errors.NOT_LEADER_OR_FOLLOWER)));
-        state = new State.Open(records, writer);
+        state = new State.Open(records, writer, new FetchReads(id.groupId(), records, log, ports, () -> {
+            changed();
+            onLogChanged();
+        }));
         if (!found.batches().isEmpty())
             resetBeyondLogEnd(records);
         writer.writeDeadLetters(records.archiving());
+        settle(records, writer, rules());
         wake();
     }
 
@@ -120,17 +124,19 @@ final class SharePartition {
     // ---- sessions
 
     private void endIfIdle() {
-        boolean isSettled = !(state instanceof State.Open(InFlightRecords records, StateWriter writer))
+        if (!sessions.isEmpty())
+            return;
+        boolean isSettled = !(state instanceof State.Open(InFlightRecords records, StateWriter writer, _))
                 || (writer.isIdle() && records.archiving().isEmpty()
                         && records.nextEventMs(ports.nowMs()).isEmpty());
-        if (sessions.isEmpty() && isSettled)
+        if (isSettled)
             end(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     void join(long session) {
         if (!sessions.add(session))
             return;
-        if (state instanceof State.Open(_, StateWriter writer))
+        if (state instanceof State.Open(_, StateWriter writer, _))
             writer.verifyState();
         else
             loader.clearStateMissing();
@@ -145,7 +151,7 @@ final class SharePartition {
     /** Takes back what a session has, since it has ended or may not read this partition any more. */
     void leave(long session) {
         sessions.remove(session);
-        if (state instanceof State.Open(InFlightRecords records, _))
+        if (state instanceof State.Open(InFlightRecords records, _, _))
             records.releaseAll(session, ports.nowMs(), rules());
         changed();
         endIfIdle();
@@ -155,15 +161,15 @@ final class SharePartition {
 
     /** Returns the size of what could be read now, up to a limit; 0 if there is nothing. */
     int readableBytes(int maxBytes) {
-        if (checkLeader() != Errors.NONE || !(state instanceof State.Open(InFlightRecords records, _)))
+        if (checkLeader() != Errors.NONE || !(state instanceof State.Open(InFlightRecords records, _, _)))
             return 0;
-        OptionalLong from = records.nextReadable(ports.nowMs(), rules());
+        OptionalLong from = records.nextReadable(rules());
         return from.isEmpty() ? 0 : log.size(from.getAsLong(), maxBytes);
     }
 
     SessionHoldings holdings(long session) {
-        return state instanceof State.Open(InFlightRecords records, _)
-                ? records.holdings(session, ports.nowMs(), rules()) : SessionHoldings.NONE;
+        return state instanceof State.Open(InFlightRecords records, _, _)
+                ? records.holdings(session, rules()) : SessionHoldings.NONE;
     }
 
     /**
@@ -181,18 +187,18 @@ final class SharePartition {
         // The state is kept: after a failure of the whole network this broker may still lead.
         if (log.redirectIfIsolated())
             return TakenRecords.failed(Errors.NOT_LEADER_OR_FOLLOWER);
-        if (!(state instanceof State.Open(InFlightRecords records, StateWriter writer))
+        if (!(state instanceof State.Open(InFlightRecords records, StateWriter writer, FetchReads reads))
                 || !writer.proveLeadership())
             return null;
         records.deletedBelow(log.startOffset());
         DeliveryRules rules = rules();
-        OptionalLong from = records.nextReadable(ports.nowMs(), rules);
-        isFull = from.isEmpty();
-        TakenRecords taken = isFull ? null : take(wish, maxBytes, records, from.orElseThrow(), rules);
-        settle(records, writer);
+        records.admission().update(ports.nowMs(), rules);
+        TakenRecords taken = rules.isOrdered() && !writer.awaitSoleLeadership() ? null
+                : reads.take(wish, maxBytes, rules);
+        settle(records, writer, rules);
         // Others may wait although there is more than this session wanted.
         if (taken != null)
-            wakeIfReadable(records);
+            wakeIfReadable(reads, rules);
         return taken;
     }
 
@@ -202,59 +208,6 @@ final class SharePartition {
         return loader.isStateMissing() && state instanceof State.Loading
                 ? TakenRecords.failed(Errors.UNKNOWN_SERVER_ERROR)
                 : null;
-    }
-
-    private @Nullable TakenRecords take(Acquisition wish, int maxBytes, InFlightRecords records, long from,
-            DeliveryRules rules) {
-        if (!wish.allowsLastDelivery() && records.isLastChance(from, rules))
-            return TakenRecords.deferred();
-        long offsets = records.endOfReady(wish.maxRecords(), ports.nowMs()) - from;
-        return switch (log.read(from, offsets, maxBytes, ports.rules().isReadCommitted(id.groupId()))) {
-            case Found found -> {
-                TakenRecords taken = !wish.isFirst() && found.region().bytes() > maxBytes ? null
-                        : give(records.acquire(wish, from, found.batches(), ports.nowMs(), rules), found,
-                                rules);
-                found.region().release();
-                yield taken;
-            }
-            case Nothing _ -> null;
-            case OutOfRange range -> follow(range, records, from);
-            case Failed(Errors error) -> TakenRecords.failed(error);
-        };
-    }
-
-    /** Follows a log whose ends have moved; the next read finds what there is. */
-    private @Nullable TakenRecords follow(OutOfRange range, InFlightRecords records, long from) {
-        records.deletedBelow(range.logStartOffset());
-        if (from > range.logEndOffset())
-            records.lostFrom(range.logEndOffset());
-        return laterAgain();
-    }
-
-    /** Returns the batches in which a session has records; null if it has got none. */
-    private @Nullable TakenRecords give(List<AcquiredRange> acquired, Found found, DeliveryRules rules) {
-        // There may have been only transaction markers, for example.
-        if (acquired.isEmpty())
-            return laterAgain();
-        long first = acquired.getFirst().first();
-        long last = acquired.getLast().last();
-        int begin = found.region().bytes();
-        int end = 0;
-        for (ReadBatch each : found.batches()) {
-            if (each.last() < first || each.first() > last)
-                continue;
-            begin = Math.min(begin, each.position());
-            end = each.position() + each.bytes();
-        }
-        log.sent(end - begin);
-        return new TakenRecords(Errors.NONE, found.region().retainedSlice(begin, end - begin), acquired,
-                Delivery.isSuspect(acquired.getFirst().deliveryCount() - 1, rules.deliveryLimit()));
-    }
-
-    /** Lets the sessions take again in a task of its own: the next read continues elsewhere. */
-    private @Nullable TakenRecords laterAgain() {
-        ports.shard().execute(this::onLogChanged);
-        return null;
     }
 
     /** Runs a task once, when there may be more to take. */
@@ -296,7 +249,7 @@ final class SharePartition {
     void acknowledge(long session, List<Acknowledgement> all, Consumer<Errors> callback) {
         Errors error = checkLeader();
         if (error == Errors.NONE
-                && state instanceof State.Open(InFlightRecords records, StateWriter writer)) {
+                && state instanceof State.Open(InFlightRecords records, StateWriter writer, _)) {
             error = records.acknowledge(session, all, ports.nowMs(), rules());
             if (error == Errors.NONE) {
                 writer.whenStored(callback);
@@ -309,26 +262,27 @@ final class SharePartition {
 
     /** Called when records have changed for another reason than a delivery. */
     private void changed() {
-        if (!(state instanceof State.Open(InFlightRecords records, StateWriter writer)))
+        if (!(state instanceof State.Open(InFlightRecords records, StateWriter writer, FetchReads reads)))
             return;
-        settle(records, writer);
-        wakeIfReadable(records);
+        DeliveryRules rules = rules();
+        settle(records, writer, rules);
+        wakeIfReadable(reads, rules);
     }
 
-    /** Stores what has changed, and sets the timer. */
-    private void settle(InFlightRecords records, StateWriter writer) {
+    /** Admits what has room now, stores what has changed, and sets the timer. */
+    private void settle(InFlightRecords records, StateWriter writer, DeliveryRules rules) {
+        long nowMs = ports.nowMs();
+        records.admission().update(nowMs, rules);
         writer.flush();
-        memory.set(BYTES + (long) (records.runCount() / RUNS_PER_STEP) * STEP_BYTES);
-        OptionalLong next = records.nextEventMs(ports.nowMs());
+        memory.set(BYTES + (long) (records.runCount() / RUNS_PER_STEP) * STEP_BYTES
+                + (long) records.admission().entries() * KEY_BYTES);
+        OptionalLong next = records.nextEventMs(nowMs);
         if (next.isPresent() && next.getAsLong() < timerMs)
             setTimer(next.getAsLong());
     }
 
-    private void wakeIfReadable(InFlightRecords records) {
-        if (waiting.isEmpty())
-            return;
-        OptionalLong next = records.nextReadable(ports.nowMs(), rules());
-        if (next.isPresent() && (isFull || next.getAsLong() < records.endOffset()))
+    private void wakeIfReadable(FetchReads reads, DeliveryRules rules) {
+        if (!waiting.isEmpty() && reads.mayHaveMore(rules))
             wake();
     }
 
@@ -337,7 +291,7 @@ final class SharePartition {
         timerMs = atMs;
         timer = ports.shard().schedule(atMs - ports.nowMs(), () -> {
             timerMs = Long.MAX_VALUE;
-            if (!(state instanceof State.Open(InFlightRecords records, _)))
+            if (!(state instanceof State.Open(InFlightRecords records, _, _)))
                 return;
             long nowMs = ports.nowMs();
             detached.onExpired(records.overdueOfDetachedLocks(nowMs), nowMs);
@@ -361,8 +315,10 @@ final class SharePartition {
         loader.cancel();
         timer.cancel();
         log.close();
-        if (before instanceof State.Open(_, StateWriter writer))
+        if (before instanceof State.Open(_, StateWriter writer, FetchReads reads)) {
+            reads.close();
             writer.end(why);
+        }
         whenEnded.run();
         wake();
     }
@@ -370,9 +326,14 @@ final class SharePartition {
     /** Returns what is in flight; null while the state is being read. */
     @Nullable
     InFlightSummary summary() {
-        return state instanceof State.Open(InFlightRecords records, _)
-                ? records.summary(ports.nowMs()).with(detached.recentUse(ports.nowMs()))
+        return state instanceof State.Open(InFlightRecords records, _, _)
+                ? records.summary(ports.nowMs(), rules()).with(detached.recentUse(ports.nowMs()))
                 : null;
+    }
+
+    Backlog backlog() {
+        return state instanceof State.Open(InFlightRecords records, _, _) ? records.backlog(rules())
+                : Backlog.NONE;
     }
 
     private DeliveryRules rules() {

@@ -9,9 +9,11 @@ import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.share.DeadLetters;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareStateStore;
+import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.replication.partition.CompanionTable;
@@ -38,7 +40,7 @@ public final class SharePartitions {
      * @param budget that of sessions, since a share partition is in memory only while one uses it
      */
     public SharePartitions(ReplicaHost host, MetadataCache images, Clock clock, Randomness randomness,
-            ShareStateStore store, DeadLetters deadLetters, MemoryBudget budget) {
+            ShareStateStore store, DeadLetters deadLetters, MemoryBudget budget, Decoders decoders) {
         this.host = host;
         this.images = images;
         configs = new ShareGroupConfigs(images, deadLetters);
@@ -46,7 +48,7 @@ public final class SharePartitions {
         for (ShardReplicas each : host.shards())
             byShard.put(each, new ShardSharePartitions(each, host.migrations(), images,
                     shard -> new SharePartition.Ports(shard, clock, randomness, store, deadLetters, configs,
-                            budget),
+                            budget, decoders),
                     table));
     }
 
@@ -116,6 +118,10 @@ public final class SharePartitions {
                     // The broker is stopping, or overloaded: the locks expire.
                 });
         }
+    }
+
+    public MetricSource metrics() {
+        return new BacklogMetrics(byShard.values());
     }
 
     /** Returns how long consumers of a group may keep records. */

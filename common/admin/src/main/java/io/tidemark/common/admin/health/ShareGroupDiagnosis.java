@@ -30,6 +30,7 @@ public final class ShareGroupDiagnosis {
                     .add(GroupDiagnosis.noMembers(group.groupId(), group.lag(), group.unknownLag()));
         else
             diagnosis.findPartitionsWithoutMember();
+        diagnosis.findings.addAll(WaitingRecordFindings.of(group));
         diagnosis.findHeldRecords();
         diagnosis.findExpiredReceipts();
         diagnosis.findFailingRecords();

@@ -1,13 +1,13 @@
 package io.tidemark.broker.rest.call;
 
+import io.tidemark.common.text.TextEncoding;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.stream.Collectors;
-import java.util.function.Function;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
-import io.tidemark.common.text.TextEncoding;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -104,7 +104,8 @@ public final class JsonBody {
         while (scanner.hasElement(values.isEmpty(), ']')) {
             path.set(path.size() - 1, values.size());
             if (values.size() == max)
-                throw RestError.tooLarge(place() + " is beyond the limit: the array may have at most " + max + " elements.");
+                throw RestError.tooLarge(
+                        place() + " is beyond the limit: the array may have at most " + max + " elements.");
             values.add(element.apply(this));
         }
         path.removeLast();
@@ -138,6 +139,7 @@ public final class JsonBody {
     }
 
     private String place() {
-        return path.isEmpty() ? "The body" : path.stream().map(each -> "/" + each).collect(Collectors.joining());
+        return path.isEmpty() ? "The body"
+                : path.stream().map(each -> "/" + each).collect(Collectors.joining());
     }
 }

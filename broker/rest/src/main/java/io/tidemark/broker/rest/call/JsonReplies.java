@@ -1,7 +1,6 @@
 package io.tidemark.broker.rest.call;
 
 import com.fasterxml.jackson.core.JsonFactory;
-
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import io.tidemark.broker.http.HttpReply;

@@ -156,6 +156,7 @@ final class JsonScanner {
     }
 
     private RestError expected(String what) {
-        return RestError.malformed("The body is not valid JSON: " + what + " is expected at byte " + position + ".");
+        return RestError
+                .malformed("The body is not valid JSON: " + what + " is expected at byte " + position + ".");
     }
 }

@@ -1,16 +1,18 @@
 package io.tidemark.broker.rest.call;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
-import org.junit.jupiter.api.Test;
 import org.apache.kafka.common.utils.Utils;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 class JsonScannerTest {
-    private static final ObjectMapper STRICT = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper STRICT = new ObjectMapper()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final String SAMPLE = "{\"a\":[-0.5e+3,10,true,false,null,{},[]],\"\\u00e4\\n\":\"ä\\\\\"} ";
     private static final String ALPHABET = "{}[]\",:\\/ \t\n\0-+.019eEuafGntäx";
 

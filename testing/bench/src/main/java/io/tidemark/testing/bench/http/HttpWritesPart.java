@@ -81,7 +81,8 @@ public final class HttpWritesPart implements Part {
         return "{" + fields + "\"id\":\"" + "7".repeat(bytes - fields.length() - 9) + "\"}";
     }
 
-    private static void compare(String name, String value, HttpLoad load, TidemarkCluster cluster, List<Integer> ports,
+    private static void compare(String name, String value, HttpLoad load, TidemarkCluster cluster,
+            List<Integer> ports,
             Figures figures) throws Exception {
         int records = BATCH_BYTES / value.length();
         List<ClusterComparison.Pair<Double>> rounds = ClusterComparison.inTurns(WARM_UP_ROUNDS + ROUNDS,
@@ -120,9 +121,12 @@ public final class HttpWritesPart implements Part {
         }
     }
 
-    private static void post(List<Integer> ports, String topic, String value, int recordsPerBatch, HttpLoad load) throws Exception {
+    private static void post(List<Integer> ports, String topic, String value, int recordsPerBatch,
+            HttpLoad load) throws Exception {
         String body = "{\"records\":["
-                + String.join(",", Collections.nCopies(recordsPerBatch * load.batchesPerRequest(), "{\"value\":" + value + "}")) + "]}";
+                + String.join(",", Collections.nCopies(recordsPerBatch * load.batchesPerRequest(),
+                        "{\"value\":" + value + "}"))
+                + "]}";
         byte[] request = ("POST /topics/" + topic + " HTTP/1.1\r\nHost: localhost\r\n"
                 + "Content-Type: application/vnd.kafka.json.v2+json\r\nContent-Length: " + body.length()
                 + "\r\n\r\n"

@@ -1,11 +1,10 @@
 package io.tidemark.broker.rest.write;
 
-import com.fasterxml.jackson.core.JsonFactory;
-
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tidemark.broker.rest.call.RestError;
@@ -21,7 +20,8 @@ import org.apache.kafka.common.utils.Utils;
 public final class WriteBodyFuzzer implements FuzzTarget {
     private static final List<String> FORMATS = List.of("json", "text", "binary", "avro", "v3");
     private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
-.streamReadConstraints(StreamReadConstraints.builder().maxNumberLength(Integer.MAX_VALUE).build()).build());
+            .streamReadConstraints(StreamReadConstraints.builder().maxNumberLength(Integer.MAX_VALUE).build())
+            .build());
 
     @Override
     public List<byte[]> validInputs() {

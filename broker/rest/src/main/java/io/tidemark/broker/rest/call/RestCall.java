@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A call with its user, as brokers are told of it. Its methods throw a {@link RestError} for what is malformed.
+ * A call with the delegation for its user. Its methods throw a {@link RestError} for what is malformed.
  *
  * @param variables the segments of the path where its route has variables
  */

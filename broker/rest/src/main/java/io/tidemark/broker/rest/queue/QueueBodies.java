@@ -1,7 +1,7 @@
 package io.tidemark.broker.rest.queue;
 
 import io.tidemark.broker.rest.call.JsonBody;
-import io.tidemark.broker.rest.read.FieldFormat;
+import io.tidemark.broker.rest.read.ShownFormat;
 import io.tidemark.broker.rest.read.ReadOptions;
 import java.util.List;
 
@@ -23,16 +23,16 @@ final class QueueBodies {
         int maxRecords = 1;
         int maxBytes = ReadOptions.MAX_BYTES;
         int timeoutMs = ReadOptions.DEFAULT_TIMEOUT_MS;
-        FieldFormat keys = FieldFormat.STRING;
-        FieldFormat values = FieldFormat.STRING;
+        ShownFormat keys = ShownFormat.STRING;
+        ShownFormat values = ShownFormat.STRING;
         while (json.nextField()) {
             switch (json.fieldName()) {
                 case "topic" -> topic = json.text();
                 case "max_records" -> maxRecords = json.number(1, ReadOptions.MAX_RECORDS);
                 case "max_bytes" -> maxBytes = json.number(1, ReadOptions.MAX_BYTES);
                 case "timeout" -> timeoutMs = json.number(0, ReadOptions.MAX_TIMEOUT_MS);
-                case "key_format" -> keys = FieldFormat.parse("key_format", json.text());
-                case "format" -> values = FieldFormat.parse("format", json.text());
+                case "key_format" -> keys = ShownFormat.parse("key_format", json.text());
+                case "format" -> values = ShownFormat.parse("format", json.text());
                 default ->
                     throw json.unknownField("topic, max_records, max_bytes, timeout, format and key_format");
             }

@@ -3,7 +3,7 @@ package io.tidemark.broker.rest.read;
 import io.tidemark.broker.rest.call.RestCall;
 
 /** How many records a client wants in a reply, how long it waits for the first, and how they are shown. */
-public record ReadOptions(int maxRecords, int maxBytes, int timeoutMs, FieldFormat keys, FieldFormat values) {
+public record ReadOptions(int maxRecords, int maxBytes, int timeoutMs, ShownFormat keys, ShownFormat values) {
     public static final int MAX_RECORDS = 1_000;
     public static final int MAX_BYTES = 1 << 20;
     public static final int MAX_TIMEOUT_MS = 30_000;
@@ -16,8 +16,8 @@ public record ReadOptions(int maxRecords, int maxBytes, int timeoutMs, FieldForm
                 format(call, "format"));
     }
 
-    private static FieldFormat format(RestCall call, String name) {
-        return call.parameter(name).map(text -> FieldFormat.parse(name, text)).orElse(FieldFormat.STRING);
+    private static ShownFormat format(RestCall call, String name) {
+        return call.parameter(name).map(text -> ShownFormat.parse(name, text)).orElse(ShownFormat.STRING);
     }
 
     public RecordRenderer renderer(String topic) {

@@ -31,7 +31,7 @@ public final class RecordRenderer {
     private static final int MAX_DECODED_CHARS = 4 << 20;
 
     /** The keys or the values of the records. */
-    private record RenderedPart(String name, FieldFormat format, String schemaHeader,
+    private record RenderedPart(String name, ShownFormat format, String schemaHeader,
             Function<FetchedRecord, byte @Nullable []> data) {}
 
     private final String topic;
@@ -40,7 +40,7 @@ public final class RecordRenderer {
     private final Map<SchemaQuery, RestError> failures = new HashMap<>();
     private long decodedChars;
 
-    public RecordRenderer(String topic, FieldFormat keys, FieldFormat values) {
+    public RecordRenderer(String topic, ShownFormat keys, ShownFormat values) {
         this.topic = topic;
         parts = List.of(new RenderedPart("key", keys, SchemaIdFormat.KEY_HEADER, FetchedRecord::key),
                 new RenderedPart("value", values, SchemaIdFormat.VALUE_HEADER, FetchedRecord::value));
@@ -48,7 +48,7 @@ public final class RecordRenderer {
 
     /** Looks up the schemas that some records need, as the user of a call. */
     public CompletableFuture<Void> prepare(SchemaAccess access, RestCall call, List<FetchedRecord> records) {
-        List<SchemaQuery> needed = parts.stream().filter(part -> part.format() == FieldFormat.SCHEMA)
+        List<SchemaQuery> needed = parts.stream().filter(part -> part.format() == ShownFormat.SCHEMA)
                 .flatMap(part -> records.stream().flatMap(each -> payload(each, part).stream()))
                 .map(SchemaPayload::schema).distinct().limit(SchemaAccess.MAX_SCHEMAS_PER_CALL).toList();
         return access.resolve(call, needed, failures::put).thenAccept(schemas::putAll);

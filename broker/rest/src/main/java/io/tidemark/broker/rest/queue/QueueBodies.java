@@ -1,8 +1,8 @@
 package io.tidemark.broker.rest.queue;
 
 import io.tidemark.broker.rest.call.JsonBody;
-import io.tidemark.broker.rest.read.ShownFormat;
 import io.tidemark.broker.rest.read.ReadOptions;
+import io.tidemark.broker.rest.read.ShownFormat;
 import java.util.List;
 
 /** Reads the bodies of the routes for queues. */

@@ -1,6 +1,5 @@
 package io.tidemark.broker.node;
 
-import io.tidemark.common.status.BlockedKeyStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -27,6 +26,7 @@ import io.tidemark.common.mirror.MirrorTopicFilter;
 import io.tidemark.common.mirror.MirroredTopicDescription;
 import io.tidemark.common.status.BackupPart;
 import io.tidemark.common.status.BalancePart;
+import io.tidemark.common.status.BlockedKeyStatus;
 import io.tidemark.common.status.ClientsPart;
 import io.tidemark.common.status.ClientsRequest;
 import io.tidemark.common.status.DamagedReplica;
@@ -462,16 +462,20 @@ class EveryOperationAccessTest {
     @Test
     void theKeyThatBlocksAShareGroupNeedsTheRightToReadItsTopic() {
         BlockedKeyStatus hidden = BlockedKeyStatus.newBuilder().setOffset(7).setWaiting(3).build();
-        BlockedKeyStatus named = hidden.toBuilder().setKey(ByteString.copyFromUtf8("alice")).setKeyBytes(5).build();
+        BlockedKeyStatus named = hidden.toBuilder().setKey(ByteString.copyFromUtf8("alice")).setKeyBytes(5)
+                .build();
         given(ShareGroupsPart.newBuilder()).addShareGroups(ShareGroupStatus.newBuilder().setGroup("jobs")
                 .addPartitions(SharePartitionStatus.newBuilder().setTopic("open").addBlockedKeys(named)));
         NodeStatusRequest request = NodeStatusRequest.newBuilder().addShareGroups("jobs").build();
         AccessRight onGroup = new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, "jobs");
 
-        assertThat(ask(request, ON_OPEN, onGroup).get(ShareGroupsPart.class).getShareGroups(0).getPartitions(0)
-                .getBlockedKeysList()).containsExactly(hidden);
-        assertThat(ask(request, ON_OPEN, onGroup, new AccessRight(AclOperation.READ, ResourceType.TOPIC, "open"))
-                .get(ShareGroupsPart.class).getShareGroups(0).getPartitions(0).getBlockedKeysList())
+        assertThat(
+                ask(request, ON_OPEN, onGroup).get(ShareGroupsPart.class).getShareGroups(0).getPartitions(0)
+                        .getBlockedKeysList())
+                .containsExactly(hidden);
+        assertThat(
+                ask(request, ON_OPEN, onGroup, new AccessRight(AclOperation.READ, ResourceType.TOPIC, "open"))
+                        .get(ShareGroupsPart.class).getShareGroups(0).getPartitions(0).getBlockedKeysList())
                 .containsExactly(named);
     }
 

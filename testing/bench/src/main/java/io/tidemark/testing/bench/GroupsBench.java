@@ -1,11 +1,11 @@
 package io.tidemark.testing.bench;
 
-import io.tidemark.testing.bench.groups.OrderedQueuePart;
 import static io.tidemark.testing.bench.Targets.atLeast;
 import static io.tidemark.testing.bench.Targets.atMost;
 
 import io.tidemark.testing.bench.groups.CommitsPart;
 import io.tidemark.testing.bench.groups.ManyGroupsPart;
+import io.tidemark.testing.bench.groups.OrderedQueuePart;
 import io.tidemark.testing.bench.groups.RebalancePart;
 import io.tidemark.testing.bench.groups.ShareConsumersPart;
 import io.tidemark.testing.bench.groups.SharesPart;
@@ -42,7 +42,8 @@ public final class GroupsBench {
             atMost("rebalance_100_join_ms_ratio", 0.5), atMost("rebalance_100_leave_ms_ratio", 0.5),
             atMost("groups_5000_s", 1), atMost("groups_5000_s_ratio", 1),
             atMost("consumer_1_join_ms_ratio", 0.5), atMost("consumer_10_join_ms_ratio", 0.5),
-            atMost("consumer_100_join_ms_ratio", 0.5), atLeast("share_10_per_s_ratio", 2), atLeast("ordered_ratio", 0.5)));
+            atMost("consumer_100_join_ms_ratio", 0.5), atLeast("share_10_per_s_ratio", 2),
+            atLeast("ordered_ratio", 0.5)));
 
     private GroupsBench() {}
 

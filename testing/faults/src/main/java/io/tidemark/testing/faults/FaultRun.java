@@ -1,6 +1,5 @@
 package io.tidemark.testing.faults;
 
-import io.tidemark.testing.faults.ordering.OrderedQueueWorkload;
 import io.tidemark.testing.cluster.DirectoryTree;
 import io.tidemark.testing.cluster.PhaseReport;
 import io.tidemark.testing.faults.combined.CombinedFeatures;
@@ -16,6 +15,7 @@ import io.tidemark.testing.faults.machine.MachinePlan;
 import io.tidemark.testing.faults.machine.Machines;
 import io.tidemark.testing.faults.machine.NodeSupervisor;
 import io.tidemark.testing.faults.machine.NodeSupervisor.UnexpectedEnd;
+import io.tidemark.testing.faults.ordering.OrderedQueueWorkload;
 import io.tidemark.testing.faults.rack.RackChecks;
 import io.tidemark.testing.faults.registry.RegistryWorkload;
 import io.tidemark.testing.faults.saturation.SaturatingLoad;
@@ -194,7 +194,8 @@ final class FaultRun implements AutoCloseable {
         if (registry != null)
             finishRegistry(registry, isHealthy);
         if (orderedQueue != null && isHealthy) {
-            findings.addAll(orderedQueue.finish(ClusterHealth.RECOVERS_WITHIN, directory.file("ordered-queue.txt")));
+            findings.addAll(
+                    orderedQueue.finish(ClusterHealth.RECOVERS_WITHIN, directory.file("ordered-queue.txt")));
             coverage.put("Ordered queue", orderedQueue.totals());
         }
         log.event("the clients have ended");

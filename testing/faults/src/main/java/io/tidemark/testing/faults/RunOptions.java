@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout, Duration duration,
         List<FaultKind> faults,
-        List<FaultWorkload> workloads, boolean hasRegistry, boolean hasOrderedQueue, boolean isSaturated, long seed,
+        List<FaultWorkload> workloads, boolean hasRegistry, boolean hasOrderedQueue, boolean isSaturated,
+        long seed,
         @Nullable Integer shards,
         Map<Equipment, String> missing) {
     private static final int SEVERAL_SHARDS = 4;
@@ -63,7 +64,8 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
     }
 
     RunOptions withMissing(Map<Equipment, String> lacking) {
-        return new RunOptions(software, platform, layout, duration, faults, workloads, hasRegistry, hasOrderedQueue,
+        return new RunOptions(software, platform, layout, duration, faults, workloads, hasRegistry,
+                hasOrderedQueue,
                 isSaturated, seed,
                 shards, lacking);
     }

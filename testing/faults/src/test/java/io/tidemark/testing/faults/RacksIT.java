@@ -23,7 +23,8 @@ class RacksIT {
     @Test
     void writesGoOnAndNoPromiseIsBrokenWhileRacksAreLost() throws Exception {
         RunOptions options = new RunOptions(NodeSoftware.BUILT, FaultCluster.assumePlatform(),
-                ClusterLayout.RACKS, DURATION, RunOptions.usualFaults(ClusterLayout.RACKS), WORKLOADS, false, false,
+                ClusterLayout.RACKS, DURATION, RunOptions.usualFaults(ClusterLayout.RACKS), WORKLOADS, false,
+                false,
                 false, Long.getLong("seed", System.nanoTime()), Integer.getInteger("shards"), Map.of());
 
         try (FaultRun run = FaultRun.create(options, options.equipment(), FaultCluster.RUNS)) {

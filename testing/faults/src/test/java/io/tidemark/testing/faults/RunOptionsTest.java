@@ -78,7 +78,8 @@ class RunOptionsTest {
 
     private static RunOptions inRacks(Platform platform) {
         return new RunOptions(NodeSoftware.BUILT, platform, ClusterLayout.RACKS, Duration.ofMinutes(1),
-                RunOptions.usualFaults(ClusterLayout.RACKS), List.of(FaultWorkload.PLAIN), false, false, false, 7,
+                RunOptions.usualFaults(ClusterLayout.RACKS), List.of(FaultWorkload.PLAIN), false, false,
+                false, 7,
                 null, Map.of());
     }
 

@@ -155,7 +155,8 @@ final class RecordDecoder {
             ByteBuffer piece = in.piece(keyBytes - (long) done);
             for (int i = 0; i < piece.limit(); i++)
                 hash = (hash ^ (piece.get(i) & 0xff)) * HASH_PRIME;
-            out.put(piece.array(), piece.arrayOffset(), Math.clamp(keptBytes - (long) done, 0, piece.limit()));
+            out.put(piece.array(), piece.arrayOffset(),
+                    Math.clamp(keptBytes - (long) done, 0, piece.limit()));
             done += piece.limit();
         }
         return hash & hashMask;

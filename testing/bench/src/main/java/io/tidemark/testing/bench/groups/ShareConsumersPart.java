@@ -1,9 +1,5 @@
 package io.tidemark.testing.bench.groups;
 
-import org.apache.kafka.common.serialization.StringSerializer;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import io.tidemark.testing.bench.ClusterComparison;
 import io.tidemark.testing.bench.ClusterComparison.Pair;
 import io.tidemark.testing.bench.Clusters;
@@ -22,6 +18,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -33,6 +31,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures a share group (KIP-932): how many records a second 10 consumers accept that share one partition. They are
@@ -75,8 +75,11 @@ public final class ShareConsumersPart implements Part {
         String group = "share-" + UUID.randomUUID();
         try (Admin admin = Clusters.admin(cluster.bootstrapServers())) {
             admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group),
-                    Stream.concat(Stream.of(Map.entry("share.auto.offset.reset", "earliest")), configs.entrySet().stream())
-                            .map(each -> new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET)).toList()))
+                    Stream.concat(Stream.of(Map.entry("share.auto.offset.reset", "earliest")),
+                            configs.entrySet().stream())
+                            .map(each -> new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()),
+                                    AlterConfigOp.OpType.SET))
+                            .toList()))
                     .all().get(PATIENCE_S, TimeUnit.SECONDS);
         }
         AtomicLong first = new AtomicLong(Long.MAX_VALUE);

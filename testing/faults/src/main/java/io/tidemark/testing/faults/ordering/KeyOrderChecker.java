@@ -69,9 +69,11 @@ final class KeyOrderChecker {
     }
 
     private void checkBefore(KeyedRecord record, List<QueueDelivery> deliveries, QueueDelivery later) {
-        if (deliveries.stream().noneMatch(each -> each.decides() && each.answeredNanos() < later.receivedNanos()))
-            findings.add("overtaken: consumer %d received %s before %s was decided".formatted(later.consumer(),
-                    later.record(), record));
+        if (deliveries.stream()
+                .noneMatch(each -> each.decides() && each.answeredNanos() < later.receivedNanos()))
+            findings.add(
+                    "overtaken: consumer %d received %s before %s was decided".formatted(later.consumer(),
+                            later.record(), record));
         for (QueueDelivery each : deliveries) {
             if (each.receivedNanos() > later.receivedNanos() && !mayHaveBeenOnItsWay(each, deliveries))
                 findings.add("repeated: consumer %d received %s after %s".formatted(each.consumer(), record,

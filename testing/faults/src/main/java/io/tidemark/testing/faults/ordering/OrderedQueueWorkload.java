@@ -49,8 +49,10 @@ public final class OrderedQueueWorkload implements AutoCloseable {
     private static final String LETTERS = "dlq.faults-ordered";
     private static final String GROUP = "faults-ordered";
     private static final Map<String, String> GROUP_CONFIGS = Map.of("share.ordering", "key",
-            "share.auto.offset.reset", "earliest", "share.release.backoff.mode", "fixed", "share.release.backoff.ms",
-            "200", "errors.deadletterqueue.topic.name", LETTERS, "errors.deadletterqueue.copy.record.enable", "true");
+            "share.auto.offset.reset", "earliest", "share.release.backoff.mode", "fixed",
+            "share.release.backoff.ms",
+            "200", "errors.deadletterqueue.topic.name", LETTERS, "errors.deadletterqueue.copy.record.enable",
+            "true");
 
     private static final short REPLICAS = 3;
     private static final int KEYS = 60;
@@ -100,11 +102,13 @@ public final class OrderedQueueWorkload implements AutoCloseable {
     /** Creates the queue, and returns once a record has passed it. */
     public void start(Duration patience) throws Exception {
         cluster.createTopics(List.of(new NewTopic(TOPIC, FaultWorkload.PARTITIONS, REPLICAS),
-                new NewTopic(LETTERS, 1, REPLICAS).configs(Map.of("errors.deadletterqueue.group.enable", "true"))));
+                new NewTopic(LETTERS, 1, REPLICAS)
+                        .configs(Map.of("errors.deadletterqueue.group.enable", "true"))));
         try (Admin admin = cluster.admin()) {
             admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, GROUP),
                     GROUP_CONFIGS.entrySet().stream().map(each -> new AlterConfigOp(
-                            new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET)).toList()))
+                            new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET))
+                            .toList()))
                     .all().get();
         }
         for (int i = 0; i < CONSUMERS; i++) {
@@ -168,7 +172,8 @@ public final class OrderedQueueWorkload implements AutoCloseable {
         return null;
     }
 
-    private void process(QueueConsumer consumer, int number, Random random) throws IOException, InterruptedException {
+    private void process(QueueConsumer consumer, int number, Random random)
+            throws IOException, InterruptedException {
         List<Received> received = consumer.receive();
         long receivedNanos = System.nanoTime();
         if (received.isEmpty())
@@ -181,7 +186,8 @@ public final class OrderedQueueWorkload implements AutoCloseable {
             confirmed = consumer.acknowledge(answers);
         } finally {
             for (int i = 0; i < received.size(); i++)
-                add(new QueueDelivery(received.get(i).record(), number, received.get(i).count(), receivedNanos,
+                add(new QueueDelivery(received.get(i).record(), number, received.get(i).count(),
+                        receivedNanos,
                         answers.get(i), answeredNanos, confirmed.get(i)));
         }
     }
@@ -189,7 +195,8 @@ public final class OrderedQueueWorkload implements AutoCloseable {
     private static AcknowledgeType answer(int percentile) {
         if (percentile < REJECT_PERCENT)
             return AcknowledgeType.REJECT;
-        return percentile < REJECT_PERCENT + RELEASE_PERCENT ? AcknowledgeType.RELEASE : AcknowledgeType.ACCEPT;
+        return percentile < REJECT_PERCENT + RELEASE_PERCENT ? AcknowledgeType.RELEASE
+                : AcknowledgeType.ACCEPT;
     }
 
     private void add(QueueDelivery delivery) {
@@ -215,7 +222,8 @@ public final class OrderedQueueWorkload implements AutoCloseable {
             each.get();
         readGivenUp();
         Files.write(file, deliveries.stream().map(Object::toString).toList());
-        return KeyOrderChecker.check(written, deliveries, givenUp).stream().map(each -> "ordered queue, " + each)
+        return KeyOrderChecker.check(written, deliveries, givenUp).stream()
+                .map(each -> "ordered queue, " + each)
                 .toList();
     }
 
@@ -229,7 +237,8 @@ public final class OrderedQueueWorkload implements AutoCloseable {
         Map<String, Object> settings = settings();
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         TopicPartition partition = new TopicPartition(LETTERS, 0);
-        try (var letters = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+        try (var letters = new KafkaConsumer<>(settings, new StringDeserializer(),
+                new StringDeserializer())) {
             letters.assign(List.of(partition));
             long end = Collections.max(letters.endOffsets(List.of(partition)).values());
             while (letters.position(partition) < end)

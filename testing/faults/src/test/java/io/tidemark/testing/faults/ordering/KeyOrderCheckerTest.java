@@ -33,8 +33,10 @@ class KeyOrderCheckerTest {
 
     @Test
     void otherKeysMayPassARetry() {
-        assertThat(check(confirmed(A0, 1, 0, RELEASE), confirmed(B0, 1, 1, ACCEPT), confirmed(A0, 2, 10, REJECT),
-                confirmed(A1, 1, 20, ACCEPT))).isEmpty();
+        assertThat(
+                check(confirmed(A0, 1, 0, RELEASE), confirmed(B0, 1, 1, ACCEPT), confirmed(A0, 2, 10, REJECT),
+                        confirmed(A1, 1, 20, ACCEPT)))
+                .isEmpty();
     }
 
     @Test
@@ -45,7 +47,8 @@ class KeyOrderCheckerTest {
 
     @Test
     void aRecordMustNotPassOneThatWaitsForItsRetry() {
-        assertThat(check(confirmed(A0, 1, 0, RELEASE), confirmed(A1, 1, 10, ACCEPT), confirmed(A0, 2, 20, ACCEPT)))
+        assertThat(check(confirmed(A0, 1, 0, RELEASE), confirmed(A1, 1, 10, ACCEPT),
+                confirmed(A0, 2, 20, ACCEPT)))
                 .anyMatch(each -> each.startsWith("overtaken"));
     }
 
@@ -66,7 +69,8 @@ class KeyOrderCheckerTest {
     void aResponseMayArriveAfterItsLockHasEnded() {
         assertThat(check(confirmed(A0, 1, 0, ACCEPT), confirmed(A1, 1, 10, ACCEPT), unconfirmed(A0, 20)))
                 .as("from an earlier leader").isEmpty();
-        assertThat(check(confirmed(A0, 2, 0, ACCEPT), confirmed(A1, 1, 10, ACCEPT), confirmed(A0, 1, 20, ACCEPT)))
+        assertThat(check(confirmed(A0, 2, 0, ACCEPT), confirmed(A1, 1, 10, ACCEPT),
+                confirmed(A0, 1, 20, ACCEPT)))
                 .as("with an expired lock").isEmpty();
     }
 

@@ -116,7 +116,7 @@ record ShareGroupStatuses(SharePartitions partitions) {
     private static BlockedKeyStatus.Builder toStatus(InFlightSummary.KeyWait wait) {
         BlockedKeyStatus.Builder status = BlockedKeyStatus.newBuilder().setOffset(wait.key().offset())
                 .setWaiting(wait.key().waiting()).setDeliveries(wait.deliveryCount())
-                .setWaitedMs(wait.waitedMs());
+                .setWaitedMs(wait.waitedMs()).setBackingOff(wait.isBackingOff());
         BlockedKey.Name name = wait.key().name();
         return name == null ? status : status.setKey(name.prefix()).setKeyBytes(name.keyBytes());
     }

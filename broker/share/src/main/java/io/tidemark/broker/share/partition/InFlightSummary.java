@@ -27,8 +27,9 @@ public record InFlightSummary(long startOffset, long endOffset, Map<Phase, Long>
      *
      * @param waitedMs for how long the record that they wait for has been the first of the key
      * @param deliveryCount how often that record was delivered
+     * @param isBackingOff whether it waits for a retry
      */
-    public record KeyWait(BlockedKey key, long waitedMs, int deliveryCount) {}
+    public record KeyWait(BlockedKey key, long waitedMs, int deliveryCount, boolean isBackingOff) {}
 
     /** Returns how many records are in a phase. */
     public long count(Phase phase) {
@@ -55,7 +56,8 @@ public record InFlightSummary(long startOffset, long endOffset, Map<Phase, Long>
 
     private static KeyWait waitOf(BlockedKey key, RecordRuns runs, long nowMs) {
         RecordRun first = runs.at(key.offset());
-        return new KeyWait(key, nowMs - key.sinceMs(), first == null ? 0 : first.condition().deliveryCount());
+        RecordCondition condition = first == null ? RecordCondition.DECIDED : first.condition();
+        return new KeyWait(key, nowMs - key.sinceMs(), condition.deliveryCount(), condition.phase() == Phase.BACKING_OFF);
     }
 
     private static void add(List<Long> deliveries, int times, long records) {

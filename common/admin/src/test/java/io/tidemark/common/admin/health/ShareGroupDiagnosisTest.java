@@ -80,7 +80,7 @@ class ShareGroupDiagnosisTest {
         assertThat(diagnose(1, null, partition(true, blocked(key)))).isEmpty();
         for (BlockedKeyStatus.Builder each : List.of(key.clone().setDeliveries(2),
                 key.clone().setWaitedMs(20_000),
-                key.clone().setWaiting(5_000)))
+                key.clone().setBackingOff(true), key.clone().setWaiting(5_000)))
             assertThat(diagnose(1, null, partition(true, blocked(each)))).singleElement()
                     .matches(finding -> finding.severity() == Severity.NOTICE)
                     .matches(

@@ -6,7 +6,7 @@ import org.apache.kafka.clients.consumer.AcknowledgeType;
 
 /** A way to consume the queue, whatever its protocol. After an exception it is closed and replaced. Used by one thread. */
 interface QueueConsumer extends AutoCloseable {
-    /** @param count how often the record was delivered, as the broker says */
+    /** A record, and how often the broker says that it was delivered. */
     record Received(KeyedRecord record, int count) {}
 
     /** Waits for a few seconds at most. The records of the call before have been acknowledged. */

@@ -57,7 +57,8 @@ public record InFlightSummary(long startOffset, long endOffset, Map<Phase, Long>
     private static KeyWait waitOf(BlockedKey key, RecordRuns runs, long nowMs) {
         RecordRun first = runs.at(key.offset());
         RecordCondition condition = first == null ? RecordCondition.DECIDED : first.condition();
-        return new KeyWait(key, nowMs - key.sinceMs(), condition.deliveryCount(), condition.phase() == Phase.BACKING_OFF);
+        return new KeyWait(key, nowMs - key.sinceMs(), condition.deliveryCount(),
+                condition.phase() == Phase.BACKING_OFF);
     }
 
     private static void add(List<Long> deliveries, int times, long records) {

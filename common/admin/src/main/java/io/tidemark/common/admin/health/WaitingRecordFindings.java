@@ -69,7 +69,8 @@ final class WaitingRecordFindings {
 
     private boolean isStuck(BlockedKeyStatus key) {
         Long lockMs = group.lockMs();
-        return key.getDeliveries() > 1 || key.getBackingOff() || (lockMs != null && key.getWaitedMs() > lockMs / 2);
+        return key.getDeliveries() > 1 || key.getBackingOff()
+                || (lockMs != null && key.getWaitedMs() > lockMs / 2);
     }
 
     private HealthFinding blockedKey(SharedPartition partition, BlockedKeyStatus key) {

@@ -1,11 +1,11 @@
 package io.tidemark.testing.system.clients;
 
-import io.tidemark.testing.system.groups.OrderedQueueCases;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.system.cluster.LogLevelCases;
 import io.tidemark.testing.system.groups.ExplainedGroupCases;
+import io.tidemark.testing.system.groups.OrderedQueueCases;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;

@@ -2,8 +2,8 @@ package io.tidemark.testing.system.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.InProcessCommand;
+import io.tidemark.testing.cluster.ServerCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +35,8 @@ public abstract class OrderedQueueCases {
     private static final String PADDING = " ".repeat(1_000);
 
     @Test
-    void aRecordThatWaitsForItsRetryHoldsUpOnlyItsKeyWhichExplainNames(ServerCluster cluster) throws Exception {
+    void aRecordThatWaitsForItsRetryHoldsUpOnlyItsKeyWhichExplainNames(ServerCluster cluster)
+            throws Exception {
         InProcessCommand.run(cluster, "topics", "create", NAME, "--partitions", "1");
         InProcessCommand.run(cluster, "configs", "set", "--group", NAME, "share.ordering=key",
                 "share.auto.offset.reset=earliest", "share.isolation.level=read_committed");
@@ -43,19 +44,23 @@ public abstract class OrderedQueueCases {
         Map<String, List<Integer>> accepted = new HashMap<>();
         try (KafkaShareConsumer<String, String> consumer = new KafkaShareConsumer<>(
                 Map.of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers(),
-                        ConsumerConfig.GROUP_ID_CONFIG, NAME, ConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE_CONFIG, "explicit"),
+                        ConsumerConfig.GROUP_ID_CONFIG, NAME,
+                        ConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE_CONFIG, "explicit"),
                 new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of(NAME));
             consume(consumer, each -> {
                 if (!each.key().equals("key-7"))
                     return accept(each, accepted);
-                return each.deliveryCount().orElseThrow() == 1 ? AcknowledgeType.RELEASE : AcknowledgeType.RENEW;
+                return each.deliveryCount().orElseThrow() == 1 ? AcknowledgeType.RELEASE
+                        : AcknowledgeType.RENEW;
             }, () -> count(accepted) == (KEYS - 1) * PER_KEY);
             InProcessCommand.await(cluster, ended -> ended.out().replaceAll("\\s+", " ")
-                    .contains(NAME + "-0 has 2 records of the key \"key-7\" behind offset"), "explain", "group", NAME);
+                    .contains(NAME + "-0 has 2 records of the key \"key-7\" behind offset"), "explain",
+                    "group", NAME);
             consume(consumer, each -> accept(each, accepted), () -> count(accepted) == KEYS * PER_KEY);
         }
-        assertThat(accepted.values()).hasSize(KEYS).containsOnly(IntStream.range(0, PER_KEY).boxed().toList());
+        assertThat(accepted.values()).hasSize(KEYS)
+                .containsOnly(IntStream.range(0, PER_KEY).boxed().toList());
     }
 
     /** Writes each sequence number in a transaction, after an aborted one. */
@@ -63,7 +68,8 @@ public abstract class OrderedQueueCases {
     private static void write(ServerCluster cluster) {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers(),
-                        ProducerConfig.COMPRESSION_TYPE_CONFIG, "zstd", ProducerConfig.TRANSACTIONAL_ID_CONFIG, NAME),
+                        ProducerConfig.COMPRESSION_TYPE_CONFIG, "zstd",
+                        ProducerConfig.TRANSACTIONAL_ID_CONFIG, NAME),
                 new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
             for (int sequence = -1; sequence < PER_KEY; sequence++) {
@@ -84,13 +90,16 @@ public abstract class OrderedQueueCases {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
         while (!isDone.getAsBoolean()) {
             assertThat(System.nanoTime()).isLessThan(deadline);
-            consumer.poll(Duration.ofMillis(200)).forEach(each -> consumer.acknowledge(each, answer.apply(each)));
+            consumer.poll(Duration.ofMillis(200))
+                    .forEach(each -> consumer.acknowledge(each, answer.apply(each)));
             consumer.commitSync();
         }
     }
 
-    private static AcknowledgeType accept(ConsumerRecord<String, String> record, Map<String, List<Integer>> accepted) {
-        accepted.computeIfAbsent(record.key(), _ -> new ArrayList<>()).add(Integer.parseInt(record.value().trim()));
+    private static AcknowledgeType accept(ConsumerRecord<String, String> record,
+            Map<String, List<Integer>> accepted) {
+        accepted.computeIfAbsent(record.key(), _ -> new ArrayList<>())
+                .add(Integer.parseInt(record.value().trim()));
         return AcknowledgeType.ACCEPT;
     }
 

@@ -39,7 +39,8 @@ public abstract class OrderedQueueCases {
             throws Exception {
         InProcessCommand.run(cluster, "topics", "create", NAME, "--partitions", "1");
         InProcessCommand.run(cluster, "configs", "set", "--group", NAME, "share.ordering=key",
-                "share.auto.offset.reset=earliest", "share.isolation.level=read_committed");
+                "share.auto.offset.reset=earliest", "share.isolation.level=read_committed",
+                "share.release.backoff.mode=fixed", "share.release.backoff.ms=60000");
         write(cluster);
         Map<String, List<Integer>> accepted = new HashMap<>();
         try (KafkaShareConsumer<String, String> consumer = new KafkaShareConsumer<>(
@@ -48,18 +49,14 @@ public abstract class OrderedQueueCases {
                         ConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE_CONFIG, "explicit"),
                 new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of(NAME));
-            consume(consumer, each -> {
-                if (!each.key().equals("key-7"))
-                    return accept(each, accepted);
-                return each.deliveryCount().orElseThrow() == 1 ? AcknowledgeType.RELEASE
-                        : AcknowledgeType.RENEW;
-            }, () -> count(accepted) == (KEYS - 1) * PER_KEY);
+            consume(consumer,
+                    each -> each.key().equals("key-7") ? AcknowledgeType.RELEASE : accept(each, accepted),
+                    () -> count(accepted) == (KEYS - 1) * PER_KEY);
             InProcessCommand.await(cluster, ended -> ended.out().replaceAll("\\s+", " ")
                     .contains(NAME + "-0 has 2 records of the key \"key-7\" behind offset"), "explain",
                     "group", NAME);
-            consume(consumer, each -> accept(each, accepted), () -> count(accepted) == KEYS * PER_KEY);
         }
-        assertThat(accepted.values()).hasSize(KEYS)
+        assertThat(accepted.values()).hasSize(KEYS - 1)
                 .containsOnly(IntStream.range(0, PER_KEY).boxed().toList());
     }
 

@@ -1,10 +1,8 @@
 package io.tidemark.broker.share.partition;
 
 import io.tidemark.broker.api.FanOut;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -32,10 +30,9 @@ public record DetachedSettlement(ShardSharePartitions on, String groupId, TopicI
     }
 
     private long startOffset() {
-        List<InFlightSummary> found = new ArrayList<>();
-        on.forEachOpen(groupId, List.of(partition),
-                each -> Optional.ofNullable(each.summary()).ifPresent(found::add));
-        return found.isEmpty() ? 0 : found.getFirst().startOffset();
+        long[] found = {0};
+        on.forEachOpen(groupId, List.of(partition), each -> found[0] = each.startOffset());
+        return found[0];
     }
 
     /** Goes backwards, so that the start offset does not pass a record before its turn. */

@@ -21,7 +21,8 @@ import java.util.OptionalLong;
  * @param blockedKeys the keys that hold up the most records, or for the longest time
  */
 public record InFlightSummary(long startOffset, long endOffset, Map<Phase, Long> counts, Backlog backlog,
-        OptionalLong oldestMs, List<Long> deliveries, List<KeyWait> blockedKeys, DetachedLocks.RecentUse overHttp) {
+        OptionalLong oldestMs, List<Long> deliveries, List<KeyWait> blockedKeys,
+        DetachedLocks.RecentUse overHttp) {
     /**
      * What the records of a key wait for.
      *

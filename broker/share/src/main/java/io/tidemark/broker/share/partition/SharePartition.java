@@ -331,6 +331,11 @@ final class SharePartition {
                 : null;
     }
 
+    /** Returns the first offset that may still be delivered; 0 until the state is loaded. */
+    long startOffset() {
+        return state instanceof State.Open(InFlightRecords records, _, _) ? records.startOffset() : 0;
+    }
+
     Backlog backlog() {
         return state instanceof State.Open(InFlightRecords records, _, _) ? records.backlog(rules())
                 : Backlog.NONE;

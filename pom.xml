@@ -43,6 +43,7 @@
     <module>broker/backup</module>
     <module>broker/catalog</module>
     <module>broker/search</module>
+    <module>broker/scheduler</module>
     <module>broker/console</module>
     <module>broker/server</module>
     <module>cli/commands</module>

@@ -32,6 +32,12 @@ public final class AwaitedResponse<T> {
         }
     }
 
+    /** Gives the request up without a callback. */
+    public void cancel() {
+        isComplete = true;
+        timer.cancel();
+    }
+
     /** Passes a response on, unless the request is complete already. */
     public void complete(@Nullable T response) {
         if (isComplete)

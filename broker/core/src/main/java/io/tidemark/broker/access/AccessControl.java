@@ -104,6 +104,11 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
         return topicRights((access, topic) -> access.may(AclOperation.READ, ResourceType.TOPIC, topic));
     }
 
+    @Override
+    public TopicRights writableTopics() {
+        return topicRights((access, topic) -> access.may(AclOperation.WRITE, ResourceType.TOPIC, topic));
+    }
+
     TopicRights topicRights(BiPredicate<ClientAccess, String> rule) {
         return request -> {
             ClientAccess access = access(request);

@@ -74,6 +74,9 @@ public interface Authorization extends RequestFilter {
     /** Returns whether the client of a request may read a topic. */
     TopicRights readableTopics();
 
+    /** Returns whether the client of a request may write to a topic. */
+    TopicRights writableTopics();
+
     /** Returns whether a client has a right. For requests that do not pass the router, as are the next two. */
     boolean isAllowed(KafkaPrincipal principal, InetAddress host, AccessRight right);
 

@@ -56,6 +56,11 @@ public final class NoAuthorizer implements Authorization {
     }
 
     @Override
+    public TopicRights writableTopics() {
+        return _ -> _ -> true;
+    }
+
+    @Override
     public boolean isAllowed(KafkaPrincipal principal, InetAddress host, AccessRight right) {
         return true;
     }

@@ -40,6 +40,7 @@ final class ReplicaLifecycle {
     private final Map<TopicPartition, Runnable> onRelease = new HashMap<>();
     private final Map<String, LeadershipListener> watches = new HashMap<>();
     private final LogWaiters waiters;
+    private @Nullable LeadershipListener ofSchedules;
 
     /** Counts the logs that are still in use after {@link #stop}; null before. */
     private @Nullable Countdown stopping;
@@ -56,6 +57,11 @@ final class ReplicaLifecycle {
     void addLeadershipListener(String topic, LeadershipListener leadershipListener) {
         if (watches.put(topic, leadershipListener) != null)
             throw new IllegalStateException(topic + " is already being watched");
+    }
+
+    /** As {@link ShardReplicas#setScheduleListener}. */
+    void setScheduleListener(LeadershipListener leadershipListener) {
+        ofSchedules = leadershipListener;
     }
 
     @Nullable
@@ -217,7 +223,9 @@ final class ReplicaLifecycle {
     private void serve(Partition open, AssignedPartition newest) {
         TopicIdPartition partition = newest.partition();
         slots.put(partition.topicPartition(), new ReplicaSlot.Open(open, newest));
-        LeadershipListener leadershipListener = watches.get(partition.topic());
+        LeadershipListener leadershipListener = newest.config().acceptance().records().areSchedules()
+                ? ofSchedules
+                : watches.get(partition.topic());
         if (leadershipListener != null)
             open.onLeadershipChange(() -> leadershipListener.changed(open));
         periodic.add(open);

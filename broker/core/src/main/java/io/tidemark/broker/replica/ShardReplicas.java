@@ -73,6 +73,11 @@ public final class ShardReplicas {
         lifecycle.addLeadershipListener(topic, leadershipListener);
     }
 
+    /** As {@link #addLeadershipListener}, for all topics with {@code scheduler.enable}, which a topic has for good. */
+    public void setScheduleListener(LeadershipListener leadershipListener) {
+        lifecycle.setScheduleListener(leadershipListener);
+    }
+
     // ---- lookup
 
     /**

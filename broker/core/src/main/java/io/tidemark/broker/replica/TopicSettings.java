@@ -65,7 +65,7 @@ public final class TopicSettings {
     }
 
     /** Converts a topic's configuration to that of a partition's log. */
-    LogConfig logConfig(TopicConfig topic) {
+    public LogConfig logConfig(TopicConfig topic) {
         LogConfig config = new LogConfig(
                 new LogConfig.Rolling(topic.get(TopicKeys.SEGMENT_BYTES), segmentMs(topic),
                         topic.get(TopicKeys.SEGMENT_JITTER_MS), topic.get(TopicKeys.SEGMENT_INDEX_BYTES),
@@ -139,7 +139,7 @@ public final class TopicSettings {
     private static LogConfig.RecordRules recordRules(TopicConfig topic) {
         return new LogConfig.RecordRules(isCompacted(topic),
                 topic.get(TopicKeys.MAX_DECOMPRESSED_MESSAGE_BYTES), compression(topic),
-                SchemaRules.of(topic));
+                SchemaRules.of(topic), topic.get(TopicKeys.SCHEDULER_ENABLE));
     }
 
     private static @Nullable Compression compression(TopicConfig topic) {
@@ -157,7 +157,7 @@ public final class TopicSettings {
      * Returns {@code min.insync.replicas} of a partition, limited by its number of replicas without those that a
      * reassignment is adding.
      */
-    static int minInsyncReplicas(TopicConfig topic, PartitionImage partition) {
+    public static int minInsyncReplicas(TopicConfig topic, PartitionImage partition) {
         int settled = Math.max(1, partition.replicas().size() - partition.addingReplicas().size());
         return Math.clamp(topic.minInsyncReplicas(settled), 1, settled);
     }

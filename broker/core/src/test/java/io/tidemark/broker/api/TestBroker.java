@@ -7,6 +7,7 @@ import io.tidemark.broker.api.cluster.DescribeLogDirsApi;
 import io.tidemark.broker.api.cluster.DescribeTopicPartitionsApi;
 import io.tidemark.broker.api.cluster.MetadataApi;
 import io.tidemark.broker.api.records.RecordService;
+import io.tidemark.broker.api.records.ScheduleValidation;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.metrics.ReplicaReadings;
 import io.tidemark.broker.net.BlockedThreads;
@@ -116,6 +117,11 @@ public final class TestBroker implements AutoCloseable {
             return (_, _) -> {
                 throw new AssertionError("this broker has no schema registry");
             };
+        }
+
+        /** Returns the validation of schedules. Called after {@link #join}. */
+        default ScheduleValidation schedules() {
+            return ScheduleValidation.UNSUPPORTED;
         }
 
         /** Returns the threads that read compressed batches for a busy shard. */
@@ -228,7 +234,8 @@ public final class TestBroker implements AutoCloseable {
                 new TopicCreator(NO_CONTROLLER),
                 new NoAuthorizer(), () -> others, budgets);
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(feature.join(context));
-        handlers.addAll(new RecordService(context, feature.verifier(), feature.schemas(), feature.threads())
+        handlers.addAll(new RecordService(context, feature.verifier(), feature.schemas(), feature.schedules(),
+                feature.threads())
                 .handlers());
         handlers.addAll(List.of(new DescribeLogDirsApi(config, OsDisk.INSTANCE, store, io, host),
                 new AlterReplicaLogDirsApi(config, store, images, host),

@@ -25,6 +25,7 @@ import io.tidemark.broker.produce.ValidationThreads;
 import io.tidemark.broker.recovery.MetadataCopy;
 import io.tidemark.broker.recovery.RecoveryStatus;
 import io.tidemark.broker.registry.RegistryService;
+import io.tidemark.broker.scheduler.SchedulerService;
 import io.tidemark.broker.search.SearchService;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
@@ -90,12 +91,15 @@ final class BrokerServices {
         console = new ConsoleService(context.consoleLinks(), heapBytes);
         quotas = new QuotaService(context, network.addressQuotas());
         status = new StatusService(context, replicas, isStopping);
+        SchedulerService scheduler = new SchedulerService(broker, registry.validation(), heapBytes);
         records = new RecordService(broker, transactions.verifier(), registry.validation(),
+                scheduler.validation(),
                 ValidationThreads.of(Runtime.getRuntime().availableProcessors(),
                         replicas.host().shards().size(), faults));
         // Deltas are applied in this order, and services are closed in the reverse one. The replicas must be first:
         // they publish the new image, which the others read; and until the others are closed, these may still use logs.
         Collections.addAll(services, replicas, new CoordinatorService(broker), share, groups, transactions,
+                scheduler,
                 new MirrorService(broker, groups.coordinators(), mirrors, faults), registry,
                 new BackupService(broker,
                         new CutSources(groups.coordinators(), share.states(), transactions.commitPauses(),

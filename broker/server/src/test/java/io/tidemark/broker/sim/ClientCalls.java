@@ -3,6 +3,7 @@ package io.tidemark.broker.sim;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedShard;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -17,7 +18,7 @@ final class ClientCalls {
     private static final int PAUSE_MS = 60;
 
     private final ClusterWorld world;
-    private final TransactionalClients all;
+    private final Function<ClusterBroker.Incarnation, TransactionServer> servers;
     private final SimulatedShard shard;
     private final SeededRandomness random;
     private final boolean allowsLateRequests;
@@ -28,10 +29,11 @@ final class ClientCalls {
      * @param allowsLateRequests whether requests may arrive after the client has given them up, or twice; otherwise
      *             they arrive in time or never
      */
-    ClientCalls(ClusterWorld world, TransactionalClients all, SimulatedShard shard, SeededRandomness random,
+    ClientCalls(ClusterWorld world, Function<ClusterBroker.Incarnation, TransactionServer> servers,
+            SimulatedShard shard, SeededRandomness random,
             boolean allowsLateRequests) {
         this.world = world;
-        this.all = all;
+        this.servers = servers;
         this.shard = shard;
         this.random = random;
         this.allowsLateRequests = allowsLateRequests;
@@ -109,7 +111,7 @@ final class ClientCalls {
                 if (incarnation == null || (isLate && !allowsLateRequests))
                     return;
                 hasArrived[0] = true;
-                all.of(incarnation).serve(version, body.get(), message -> {
+                servers.apply(incarnation).serve(version, body.get(), message -> {
                     boolean leads = partition.isLedBy(incarnation);
                     broker.host.sendDatagram(world.clientHost, ClusterBroker.PORT,
                             (Runnable) () -> shard.execute(() -> receive(forAttempt, message, leads)));

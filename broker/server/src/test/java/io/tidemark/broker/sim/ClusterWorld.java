@@ -285,6 +285,7 @@ public final class ClusterWorld {
             settings.put("flush.messages", "1");
         seed.segmentMs().ifPresent(ms -> settings.putAll(cleanupSettings(topic, ms)));
         settings.putAll(clients.settings(seed));
+        settings.putAll(clients.ownSettings(topic));
         events.add(Events.config(ConfigResourceType.TOPIC, topic, settings));
     }
 
@@ -303,8 +304,9 @@ public final class ClusterWorld {
         return clients.isCompacted() || (seed.segmentMs().isPresent() && isCompacted(partition.id().topic()));
     }
 
-    private static boolean isCompacted(String topic) {
-        return Topic.isInternal(topic) && !topic.equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME);
+    private boolean isCompacted(String topic) {
+        return (Topic.isInternal(topic) && !topic.equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME))
+                || "compact".equals(clients.ownSettings(topic).get("cleanup.policy"));
     }
 
     public void runFor(long ms) {

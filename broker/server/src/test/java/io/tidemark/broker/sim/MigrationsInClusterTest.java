@@ -41,6 +41,11 @@ class MigrationsInClusterTest {
         run(ShareStateWriters::new);
     }
 
+    @Test
+    void schedulesAreDeliveredOnce() {
+        run(ScheduledRecords::new);
+    }
+
     private void run(Supplier<Workload> clients) {
         Map<String, Integer> leaders = new TreeMap<>();
         Seeds.forEach("cluster", SEEDS, 1_000, seed -> {

@@ -2,6 +2,7 @@ package io.tidemark.broker.sim;
 
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.records.ProduceApi;
+import io.tidemark.broker.api.records.ScheduleValidation;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.EmbeddedListener;
 import io.tidemark.broker.net.EmbeddedSocket;
@@ -51,7 +52,7 @@ public final class ProducePath {
             throw new AssertionError("a transactional batch");
         }, (_, _) -> {
             throw new AssertionError("no simulated topic validates schemas");
-        }, SpareThreads.NONE, peers);
+        }, ScheduleValidation.UNSUPPORTED, SpareThreads.NONE, peers);
         listener = new EmbeddedListener(broker.world.configOf(broker.id), incarnation.shards, clock,
                 (key, _) -> key == ApiKeys.PRODUCE, new ProduceRequests());
     }

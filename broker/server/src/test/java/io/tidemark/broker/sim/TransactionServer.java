@@ -3,11 +3,13 @@ package io.tidemark.broker.sim;
 import io.tidemark.broker.api.DirectRequests;
 import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.api.records.ProduceApi;
+import io.tidemark.broker.api.records.ScheduleValidation;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.group.api.OffsetFetchApi;
 import io.tidemark.broker.group.api.TxnOffsetCommitApi;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.peer.SimulatedPeers;
+import io.tidemark.broker.produce.SchemaValidation;
 import io.tidemark.broker.produce.SpareThreads;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.sim.link.SimulatedLink;
@@ -37,7 +39,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -70,6 +74,15 @@ final class TransactionServer {
      */
     TransactionServer(ClusterBroker.Incarnation incarnation, Executor io, LongSupplier producerIds,
             WrittenMarkers markers) {
+        this(incarnation, io, producerIds, markers, (_, _) -> {
+            throw new AssertionError("no simulated topic validates schemas");
+        }, _ -> ScheduleValidation.UNSUPPORTED);
+    }
+
+    /** @param scheduler creates the process's scheduler, with the connections that it needs */
+    TransactionServer(ClusterBroker.Incarnation incarnation, Executor io, LongSupplier producerIds,
+            WrittenMarkers markers, SchemaValidation schemas,
+            Function<Supplier<Peers>, ScheduleValidation> scheduler) {
         this.markers = markers;
         this.incarnation = incarnation;
         ClusterWorld world = incarnation.broker().world;
@@ -86,9 +99,8 @@ final class TransactionServer {
                 images, clock, io, withLateDuplicates(new MarkerSender(images, peers())),
                 callback -> incarnation.first().schedule(1, () -> callback.accept(producerIds.getAsLong())),
                 MemoryBudgets.unlimited(), new DeletedTopicMarkers(images, (_, _) -> {}));
-        requests.add(new ProduceApi(images, incarnation.replicas, clock, verifier, (_, _) -> {
-            throw new AssertionError("no simulated topic validates schemas");
-        }, SpareThreads.NONE, peersAt(SimulatedLink.PORT)));
+        requests.add(new ProduceApi(images, incarnation.replicas, clock, verifier, schemas,
+                scheduler.apply(this::peers), SpareThreads.NONE, peersAt(SimulatedLink.PORT)));
         requests.add(new InitProducerIdApi(
                 new ProducerIdBlocks(incarnation.first(), incarnation.broker().id, incarnation::epoch,
                         (_, _, body, _, _, _) -> {

@@ -46,7 +46,7 @@ final class TransactionalClient {
         this.brokersAddPartitions = brokersAddPartitions;
         random = world.random.fork(name);
         shard = world.scheduler.shard(name);
-        calls = new ClientCalls(world, all, shard, random, brokersAddPartitions);
+        calls = new ClientCalls(world, all::of, shard, random, brokersAddPartitions);
         timeoutMs = 500 + random.nextInt(MAX_TIMEOUT_MS - 500);
         shard.execute(this::init);
         if (random.oneIn(2))
@@ -134,7 +134,7 @@ final class TransactionalClient {
         all.begun(transactionalId, new TransactionalClients.Turn(producerId, epoch), transaction);
         boolean[] isEnding = {false};
         TransactionWriter now = new TransactionWriter(world, all,
-                new ClientCalls(world, all, shard, random, brokersAddPartitions), random,
+                new ClientCalls(world, all::of, shard, random, brokersAddPartitions), random,
                 new TransactionWriter.Producer(transactionalId, producerId, epoch, brokersAddPartitions,
                         sequences),
                 transaction, isGood -> {

@@ -183,7 +183,8 @@ final class TransactionalClients implements Workload {
     }
 
     private ClientCalls calls(String name) {
-        return new ClientCalls(world(), this, world().scheduler.shard(name), new SeededRandomness(1), false);
+        return new ClientCalls(world(), this::of, world().scheduler.shard(name), new SeededRandomness(1),
+                false);
     }
 
     private void awaitEnd(String transactionalId) {

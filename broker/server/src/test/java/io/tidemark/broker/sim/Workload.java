@@ -34,6 +34,11 @@ public interface Workload {
         return Map.of();
     }
 
+    /** Returns settings that only one of its topics has, from its creation on. */
+    default Map<String, String> ownSettings(String topic) {
+        return Map.of();
+    }
+
     /** Returns further lines of the brokers' configuration. If there are any, it also sets the sizes of fetches. */
     default List<String> nodeSettings() {
         return List.of();

@@ -156,6 +156,7 @@ public final class NodeConfig {
             case SESSIONS -> MemoryKeys.MEMORY_BUDGET_SESSIONS_BYTES;
             case CONNECTIONS -> MemoryKeys.MEMORY_BUDGET_CONNECTIONS_BYTES;
             case SCHEMAS -> MemoryKeys.MEMORY_BUDGET_SCHEMAS_BYTES;
+            case SCHEDULES -> MemoryKeys.MEMORY_BUDGET_SCHEDULES_BYTES;
         };
     }
 

@@ -86,9 +86,9 @@ public final class TopicConfig {
         return get(TopicKeys.MIN_INSYNC_REPLICAS).orElse(half(replicas));
     }
 
-    /** Returns whether {@code min.acks} makes every write one with acks=all. */
+    /** Returns whether every write is one with acks=all: by {@code min.acks}, or because it changes schedules. */
     public boolean requiresAllAcks() {
-        return meansAllAcks(get(TopicKeys.MIN_ACKS));
+        return meansAllAcks(get(TopicKeys.MIN_ACKS)) || get(TopicKeys.SCHEDULER_ENABLE);
     }
 
     /** Returns whether a value of {@code min.acks} stands for all in-sync replicas. */

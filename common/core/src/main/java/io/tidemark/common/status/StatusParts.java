@@ -26,7 +26,7 @@ public record StatusParts(List<Message> all) {
             BalancePart.getDefaultInstance(), ResourcesPart.getDefaultInstance(),
             SlowDisksPart.getDefaultInstance(), InternalTopicsPart.getDefaultInstance(),
             RecoveryPart.getDefaultInstance(), RegistryPart.getDefaultInstance(),
-            ConsolePart.getDefaultInstance()));
+            SchedulesPart.getDefaultInstance(), ConsolePart.getDefaultInstance()));
 
     /** Parses each part from the fields that the earlier ones do not know. Those of a newer release are dropped. */
     public static StatusParts parse(ByteBuffer bytes) throws InvalidProtocolBufferException {

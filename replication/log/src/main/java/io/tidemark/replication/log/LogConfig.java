@@ -217,12 +217,18 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
      * @param maxRecordBytes {@code max.decompressed.message.bytes}: the maximal decompressed size of a record
      * @param compression {@code compression.type}: the codec in which batches are stored; null for the producer's
      * @param schemas the schemas that keys and values must have; null without schema validation
+     * @param areSchedules {@code scheduler.enable}: whether each record must be a schedule or a cancellation
      */
     public record RecordRules(boolean keysNeeded, int maxRecordBytes, @Nullable Compression compression,
-            @Nullable SchemaRules schemas) {
+            @Nullable SchemaRules schemas, boolean areSchedules) {
         /** The decompressed size that any batch may have, and the largest record of a compacted topic. */
         public static final int MAX_UNPACKED_BYTES = 64 << 20;
 
         public static final RecordRules DEFAULT = new RecordRules(false, Integer.MAX_VALUE, null, null);
+
+        public RecordRules(boolean keysNeeded, int maxRecordBytes, @Nullable Compression compression,
+                @Nullable SchemaRules schemas) {
+            this(keysNeeded, maxRecordBytes, compression, schemas, false);
+        }
     }
 }

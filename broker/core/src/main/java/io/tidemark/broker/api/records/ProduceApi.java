@@ -56,7 +56,8 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
 
     /** @param clock for timeouts, and the validation of timestamps */
     public ProduceApi(MetadataCache images, ReplicaHost replicas, Clock clock,
-            TransactionVerification verification, SchemaValidation schemas, SpareThreads threads,
+            TransactionVerification verification, SchemaValidation schemas, ScheduleValidation schedules,
+            SpareThreads threads,
             Peers peers) {
         this.images = images;
         this.replicas = replicas;
@@ -64,7 +65,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
         replicas.shards().forEach(each -> checks.put(each, new ParallelChecks(each.shard(), threads, clock)));
         replicas.shards()
                 .forEach(each -> inDoubt.put(each, new InDoubtWrites(each.shard(), clock, images, peers)));
-        validated = new ValidatedAppends(schemas, replicas.shards(), clock);
+        validated = new ValidatedAppends(schemas, schedules, replicas.shards(), clock);
         transactional = new TransactionalAppends(verification);
     }
 
@@ -161,7 +162,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             ApiRequest<ProduceRequestData> request) {
         if (lookup instanceof PartitionLookup.Hosted(Partition partition)
                 && validated.needsInspection(on.shard(), partition, append))
-            validated.inspect(on.shard(), partition, append,
+            validated.inspect(on.shard(), partition, append, request,
                     () -> admit(on, on.find(append.openTarget()), append, request));
         else
             admit(on, lookup, append, request);

@@ -33,10 +33,12 @@ public final class RecordService implements BrokerService {
      * @param threads read compressed batches for busy shards; closed with this service
      */
     public RecordService(BrokerContext context, TransactionVerification verifier, SchemaValidation schemas,
+            ScheduleValidation schedules,
             SpareThreads threads) {
         this.context = context;
         this.threads = threads;
         produce = new ProduceApi(context.images(), context.replicas(), context.clock(), verifier, schemas,
+                schedules,
                 threads, context.peers().get());
     }
 

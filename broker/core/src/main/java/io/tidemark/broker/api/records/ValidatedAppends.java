@@ -1,5 +1,6 @@
 package io.tidemark.broker.api.records;
 
+import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.produce.BatchFrame;
 import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.BatchValidation.Invalid;
@@ -9,6 +10,7 @@ import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.common.config.SchemaRules;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
+import io.tidemark.replication.log.LogConfig.RecordRules;
 import io.tidemark.replication.partition.Partition;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -18,10 +20,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the records of batches with their schemas, where the topic requires that. The {@link SchemaValidation} may
+ * Validates the records of batches with their schemas, or as schedules, where the topic requires that. This may
  * take a while; later batches of the same producer and partition then wait behind the batch, and other producers go on.
  * That comes before the verification of a transaction, after which a batch must be appended at once.
  *
@@ -42,12 +43,15 @@ final class ValidatedAppends {
     }
 
     private final SchemaValidation schemas;
+    private final ScheduleValidation schedules;
     private final Clock clock;
     /** Each value is owned by its shard. */
     private final Map<Shard, WaitingBatches<Source>> queues = new HashMap<>();
 
-    ValidatedAppends(SchemaValidation schemas, List<ShardReplicas> shards, Clock clock) {
+    ValidatedAppends(SchemaValidation schemas, ScheduleValidation schedules, List<ShardReplicas> shards,
+            Clock clock) {
         this.schemas = schemas;
+        this.schedules = schedules;
         this.clock = clock;
         shards.forEach(each -> queues.put(each.shard(), new WaitingBatches<>(each.shard())));
     }
@@ -58,33 +62,38 @@ final class ValidatedAppends {
         return appliesTo(partition) || (!ofShard.isEmpty() && ofShard.contains(new Source(append)));
     }
 
-    /** Validates the schemas of a batch, and runs {@code next} on the shard when {@link #check} has the result. */
-    void inspect(Shard shard, Partition partition, PartitionAppend append, Runnable next) {
+    /** Validates a batch, and runs {@code next} on the shard when {@link #check} has the result. */
+    void inspect(Shard shard, Partition partition, PartitionAppend append, ApiRequest<?> request,
+            Runnable next) {
         Source source = new Source(append);
         if (queuesOf(shard).isFull(source)) {
             partition.recordRefused(append.openBatch());
-            append.refuse(SchemaValidation.RETRY, "Too many batches wait for schema validation.");
+            append.refuse(SchemaValidation.RETRY, "Too many batches wait for validation.");
             return;
         }
-        queuesOf(shard).add(source, start(partition, append), next);
+        queuesOf(shard).add(source, start(partition, append, request), next);
     }
 
-    private CompletableFuture<?> start(Partition partition, PartitionAppend append) {
-        SchemaRules rules = rulesOf(partition);
-        if (rules == null || !partition.isLeader())
+    private CompletableFuture<?> start(Partition partition, PartitionAppend append, ApiRequest<?> request) {
+        if (!appliesTo(partition) || !partition.isLeader())
             return NOT_REFUSED;
         ByteBuffer batch = append.openBatch();
-        SchemaValidation.Inspection inspection = schemas.begin(append.openTarget().topic(), rules);
+        SchemaRules rules = rulesOf(partition).schemas();
+        SchemaValidation.Inspection inspection = rules == null ? null
+                : schemas.begin(append.openTarget().topic(), rules);
         RecordChecks checks = RecordChecks.read(batch, partition.log().config(), clock.wallMs(), inspection);
-        BatchFindings findings = new BatchFindings(checks,
-                checks.havePassed() ? inspection.finish(batch) : NOT_REFUSED);
-        append.inspected(findings);
-        return findings.refusal();
+        CompletableFuture<Optional<Invalid>> refusal = NOT_REFUSED;
+        if (checks.havePassed())
+            refusal = inspection == null ? schedules.check(partition, batch, request)
+                    : inspection.finish(batch);
+        append.inspected(new BatchFindings(checks, refusal));
+        return refusal;
     }
 
-    /** Returns whether a partition's topic validates schemas. */
+    /** Returns whether a partition's topic validates schemas, or has schedules. No topic does both. */
     static boolean appliesTo(Partition partition) {
-        return rulesOf(partition) != null;
+        RecordRules rules = rulesOf(partition);
+        return rules.schemas() != null || rules.areSchedules();
     }
 
     /** Returns the batch that such a topic's leader must append now, or its refusal. */
@@ -105,8 +114,8 @@ final class ValidatedAppends {
         return findings.checks().refused(refusal);
     }
 
-    private static @Nullable SchemaRules rulesOf(Partition partition) {
-        return partition.log().config().acceptance().records().schemas();
+    private static RecordRules rulesOf(Partition partition) {
+        return partition.log().config().acceptance().records();
     }
 
     private WaitingBatches<Source> queuesOf(Shard shard) {

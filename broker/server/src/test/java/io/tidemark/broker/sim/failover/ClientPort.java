@@ -4,6 +4,7 @@ import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.api.cluster.MetadataApi;
 import io.tidemark.broker.api.records.ProduceApi;
+import io.tidemark.broker.api.records.ScheduleValidation;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.ClientEviction;
 import io.tidemark.broker.net.ClientSoftware;
@@ -142,7 +143,7 @@ final class ClientPort implements RequestListener {
             throw new AssertionError("a transactional batch");
         }, (_, _) -> {
             throw new AssertionError("no simulated topic validates schemas");
-        }, SpareThreads.NONE, peers);
+        }, ScheduleValidation.UNSUPPORTED, SpareThreads.NONE, peers);
         metadata = new MetadataApi(broker.images, new TopicCreator((_, _, _, _, _, _) -> {
             throw new AssertionError("a request for the controllers");
         }), false);

@@ -18,13 +18,16 @@ public final class MemoryKeys {
     public static final ConfigKey<Long> MEMORY_BUDGET_SESSIONS_BYTES = budget(StateKind.SESSIONS);
     public static final ConfigKey<Long> MEMORY_BUDGET_CONNECTIONS_BYTES = budget(StateKind.CONNECTIONS);
     public static final ConfigKey<Long> MEMORY_BUDGET_SCHEMAS_BYTES = budget(StateKind.SCHEMAS);
+    public static final ConfigKey<Long> MEMORY_BUDGET_SCHEDULES_BYTES = budget(StateKind.SCHEDULES);
 
     private MemoryKeys() {}
 
     private static ConfigKey<Long> budget(StateKind kind) {
+        String limit = kind.maxDefaultBytes().isEmpty() ? ""
+                : ", but at most " + (kind.maxDefaultBytes().getAsLong() >> 20) + " MiB";
         return TABLE.bytes("memory.budget." + kind.label() + ".bytes", BY_HEAP)
                 .atLeast(BY_HEAP).served().own()
-                .doc("The heap that %s may use before new ones are refused. -1 means %d %% of the heap beyond 48 MiB."
-                        .formatted(kind.description(), kind.defaultPercent()));
+                .doc("The heap that %s may use before new ones are refused. -1 means %d %% of the heap beyond 48 MiB%s."
+                        .formatted(kind.description(), kind.defaultPercent(), limit));
     }
 }

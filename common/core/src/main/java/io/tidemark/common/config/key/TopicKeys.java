@@ -175,6 +175,13 @@ public final class TopicKeys {
             .doc("How much longer a silent or stalled leader keeps the topic. One whose"
                     + " process has ended is replaced at once.");
 
+    public static final ConfigKey<Boolean> SCHEDULER_ENABLE = TABLE.flag("scheduler.enable", false).own()
+            .served()
+            .doc("Whether its records are schedules, which the cluster appends to other topics when they are due."
+                    + " Only a new topic can get it, and it cannot be removed.");
+    public static final ConfigKey<Boolean> SCHEDULER_PAUSE = TABLE.flag("scheduler.pause", false).own()
+            .served().doc("Whether its schedules stay pending although they are due.");
+
     private static final List<ConfigKey<?>> SORTED = TABLE.keys().stream()
             .sorted(Comparator.comparing(ConfigKey::name)).toList();
 

@@ -75,9 +75,14 @@ public final class KnownFeatures {
      */
     public static final String WRITE_SETTINGS = "write.settings";
 
+    /** Says that a node supports {@code scheduler.enable}; otherwise as {@link #DAMAGED_REPLICAS}. */
+    public static final String SCHEDULER = "scheduler";
+
     /** The features with which a broker registers. */
     public static final List<SupportedFeature> OF_BROKERS = Stream
-            .concat(ALL.stream(), Stream.of(feature(MIRROR_REVISION, 1, 1), feature(WRITE_SETTINGS, 1, 1)))
+            .concat(ALL.stream(),
+                    Stream.of(feature(MIRROR_REVISION, 1, 1), feature(WRITE_SETTINGS, 1, 1),
+                            feature(SCHEDULER, 1, 1)))
             .toList();
 
     /** The features that a controller announces to the other voters. */

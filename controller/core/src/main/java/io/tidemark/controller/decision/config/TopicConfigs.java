@@ -53,7 +53,8 @@ public final class TopicConfigs {
                     defaults) instanceof AlteredKey.Refused(Refusal refusal))
                 return Optional.of(refusal);
         }
-        return refuseTogether(topic, own).or(() -> WriteSettings.refuse(image, own.keySet().stream()));
+        return refuseTogether(topic, own).or(() -> WriteSettings.refuse(image, own.keySet().stream()))
+                .or(() -> SchedulerRules.refuseWithOlderNodes(image, with(own)));
     }
 
     /** Returns why these values contradict each other; empty if they do not. */
@@ -61,6 +62,7 @@ public final class TopicConfigs {
         TopicConfig config = with(own);
         return TopicRules.problem(topic, config, context.config())
                 .or(() -> TopicRules.validationProblem(topic, config, image.features()))
+                .or(() -> SchedulerRules.problem(topic, config))
                 .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem))
                 .or(() -> DeletionProtection.refuseAtLevel(config, image.features()));
     }
@@ -73,6 +75,7 @@ public final class TopicConfigs {
             return Optional.of(new Refusal(Errors.INVALID_CONFIG, "remote.storage.enable cannot be true for a"
                     + " mirror's read-only copy: run 'tidemark mirror promote' first."));
         return TopicRules.changeProblem(topic, with(before), with(after))
+                .or(() -> SchedulerRules.changeProblem(with(before), with(after)))
                 .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem))
                 .or(() -> DeletionProtection.refuseChange(topic, with(before), with(after)));
     }

@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.mirror;
 
+import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.image.ConfigResource;
@@ -45,17 +46,23 @@ record TopicRestoration(MirrorBatch batch, DecisionContext context) {
 
     private Optional<Refusal> reconfigure(TopicImage topic, RestoreTarget target) {
         ConfigResource resource = ConfigResource.topic(topic.name());
-        Map<String, String> changed = untiered(target);
+        Map<String, String> changed = initialConfigs(target);
         changed.entrySet().removeAll(batch.image().configs().of(resource).values().entrySet());
         return changed.isEmpty() || !batch.image().mirrors().isBeingRestored(topic.id()) ? Optional.empty()
                 : new SettingsRestoration(batch, context).set(resource, changed,
                         problem -> refused(target, problem));
     }
 
-    /** A read-only copy has no remote storage. */
-    private static Map<String, String> untiered(RestoreTarget target) {
+    /**
+     * A read-only copy has no remote storage. Schedules begin paused, since the point lacks the cancellations and
+     * deliveries that came after it.
+     */
+    private static Map<String, String> initialConfigs(RestoreTarget target) {
         Map<String, String> configs = new TreeMap<>(target.getConfigsMap());
         configs.remove(TIERED);
+        if (TopicKeys.SCHEDULER_ENABLE.parse(configs.getOrDefault(TopicKeys.SCHEDULER_ENABLE.name(),
+                "false")) instanceof Parsed.Good<Boolean>(Boolean isEnabled) && isEnabled)
+            configs.put(TopicKeys.SCHEDULER_PAUSE.name(), "true");
         return configs;
     }
 
@@ -65,7 +72,7 @@ record TopicRestoration(MirrorBatch batch, DecisionContext context) {
         CreatableTopic topic = new CreatableTopic().setName(target.getName())
                 .setNumPartitions(Math.min(target.getPartitionCount(), BoundedBatch.MAX_NEW_PARTITIONS))
                 .setReplicationFactor((short) target.getReplicationFactor());
-        untiered(target).forEach(
+        initialConfigs(target).forEach(
                 (key, value) -> topic.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
         CreateTopicsRequestData request = new CreateTopicsRequestData();
         request.topics().add(topic);

@@ -2,6 +2,7 @@ package io.tidemark.controller.decision.topic;
 
 import static io.tidemark.controller.decision.Refusal.refused;
 
+import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.Era;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.BrokerIds;
@@ -16,6 +17,7 @@ import io.tidemark.controller.decision.Decision;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.ReplicaRoom;
+import io.tidemark.controller.decision.config.TopicConfigs;
 import io.tidemark.controller.decision.placement.TopicLoad;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -102,6 +104,9 @@ public final class CreatePartitions
             return refused(Errors.INVALID_TOPIC_EXCEPTION, "Partitions cannot be added to " + topic.name()
                     + ": groups and transactions are found by the number of its partitions, and would lose their"
                     + " state.");
+        if (!isForMirror && new TopicConfigs(image, context).of(topic).get(TopicKeys.SCHEDULER_ENABLE))
+            return refused(Errors.INVALID_TOPIC_EXCEPTION, "Partitions cannot be added to a topic with"
+                    + " scheduler.enable: its keys would move, and cancellations would miss their schedules.");
         int size = topic.partitions().size();
         if (topic.name().equals(RegistryTopic.NAME) && size == 1)
             return refused(Errors.INVALID_TOPIC_EXCEPTION,

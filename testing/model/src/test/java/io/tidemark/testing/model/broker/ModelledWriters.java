@@ -4,6 +4,7 @@ import static io.tidemark.testing.model.controller.MetadataSnapshot.PARTITION;
 
 import io.tidemark.broker.api.DirectRequests;
 import io.tidemark.broker.api.records.ProduceApi;
+import io.tidemark.broker.api.records.ScheduleValidation;
 import io.tidemark.broker.produce.SpareThreads;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
@@ -42,7 +43,7 @@ final class ModelledWriters {
             throw new AssertionError("a transactional batch");
         }, (_, _) -> {
             throw new AssertionError("a topic that validates schemas");
-        }, SpareThreads.NONE, (successor, _, request, _, callback) -> {
+        }, ScheduleValidation.UNSUPPORTED, SpareThreads.NONE, (successor, _, request, _, callback) -> {
             question = questionOf(successor, (FetchRequestData) request);
             onAnswer = callback;
         }));

@@ -1,0 +1,121 @@
+package io.tidemark.broker.scheduler;
+
+import io.tidemark.broker.scheduler.HeldTargets.DeliveryTarget;
+import io.tidemark.broker.scheduler.ScheduleLookup.AbsentRecord;
+import io.tidemark.broker.scheduler.ScheduleLookup.FoundRecord;
+import io.tidemark.broker.scheduler.ScheduleLookup.LookupResult;
+import io.tidemark.broker.scheduler.ScheduleLookup.UnreadableRecord;
+import io.tidemark.broker.scheduler.TargetTopics.TargetTopic;
+import io.tidemark.replication.record.RecordBatch;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+
+/**
+ * Sorts the schedules of a round into one batch for each target, and holds those that cannot be delivered. It stops at the
+ * first that does not fit, so that none overtakes another. Owned by the shard.
+ */
+final class DeliveryPlan {
+    /** Each target gets a request of its own. */
+    static final int MAX_TARGETS = 100;
+
+    /** @param claim the tombstone that ends the schedule */
+    record PlannedRecord(PendingSchedule schedule, SimpleRecord claim, SimpleRecord delivery) {}
+
+    private final SchedulerParts parts;
+    private final boolean isRetry;
+    private final TargetTopics targets;
+    private final long nowMs;
+    private final Map<TopicIdPartition, List<PlannedRecord>> batches = new LinkedHashMap<>();
+    private final Map<TopicIdPartition, Integer> usedBytes = new HashMap<>();
+    private int claimRoomBytes;
+    private int handled;
+
+    /** @param isRetry whether the schedules were held, and so need not wait behind those that are */
+    DeliveryPlan(SchedulerParts parts, boolean isRetry) {
+        this.parts = parts;
+        this.isRetry = isRetry;
+        targets = new TargetTopics(parts.context().images());
+        nowMs = parts.context().clock().agreedMs();
+        claimRoomBytes = parts.shard().replica().log().config().acceptance().maxMessageBytes()
+                - RecordBatch.HEADER_BYTES;
+    }
+
+    /** Adds schedules, the earliest first, as far as their records were read and there is room. */
+    void addAll(List<PendingSchedule> schedules, Map<Long, LookupResult<ScheduleRecord>> records) {
+        for (PendingSchedule each : schedules) {
+            LookupResult<ScheduleRecord> record = records.get(each.offset);
+            if (each.isPending() && (record == null || !add(each, record)))
+                return;
+            handled++;
+        }
+    }
+
+    private boolean add(PendingSchedule pending, LookupResult<ScheduleRecord> result) {
+        try {
+            switch (result) {
+                case FoundRecord<ScheduleRecord> found -> {
+                    return add(pending, Schedule.of(found.content()));
+                }
+                case AbsentRecord<ScheduleRecord> _ -> parts.index().remove(pending);
+                case UnreadableRecord<ScheduleRecord>(String why) ->
+                    parts.held().holdAsRefused(DeliveryTarget.UNKNOWN, pending,
+                            "Failed to read a schedule: " + why + ".");
+            }
+        } catch (Schedule.MalformedSchedule e) {
+            parts.held().holdAsRefused(DeliveryTarget.UNKNOWN, pending,
+                    "The record at offset " + pending.offset + " is no valid schedule. " + e.why());
+        }
+        return true;
+    }
+
+    private boolean add(PendingSchedule pending, Schedule schedule) {
+        String prohibition = targets.prohibition(schedule.topic());
+        if (prohibition != null) {
+            parts.held().holdForOutage(new DeliveryTarget(schedule.topic(), -1), pending, prohibition);
+            return true;
+        }
+        TargetTopic topic = Objects.requireNonNull(targets.find(schedule.topic()));
+        SimpleRecord delivery = schedule.toDelivery(parts.id().topic(), nowMs);
+        DeliveryTarget target = new DeliveryTarget(schedule.topic(),
+                schedule.partitionIn(topic.partitions()));
+        String objection = topic.objection(schedule, delivery);
+        String outage = objection == null ? targets.outage(topic, target.partition()) : null;
+        if (objection != null)
+            parts.held().holdAsRefused(target, pending, objection);
+        else if (outage != null)
+            parts.held().holdForOutage(target, pending, outage);
+        else if (isRetry || !parts.held().holdBehindOthers(target, pending))
+            return add(topic, new TopicIdPartition(topic.topic().id(), target.partition(), target.topic()),
+                    new PlannedRecord(pending, new SimpleRecord(nowMs, schedule.record().key(), null),
+                            delivery));
+        return true;
+    }
+
+    private boolean add(TargetTopic topic, TopicIdPartition target, PlannedRecord record) {
+        int used = usedBytes.getOrDefault(target, 0) + Schedule.sizeOf(record.delivery());
+        claimRoomBytes -= Schedule.sizeOf(record.claim());
+        boolean isFull = used > topic.roomBytes() || claimRoomBytes < 0
+                || (batches.size() == MAX_TARGETS && !batches.containsKey(target));
+        if (isFull && !batches.isEmpty())
+            return false;
+        usedBytes.put(target, used);
+        batches.computeIfAbsent(target, _ -> new ArrayList<>()).add(record);
+        return true;
+    }
+
+    /** Returns how many schedules are planned, held or gone. */
+    int handled() {
+        return handled;
+    }
+
+    /** Returns the records by target. The caller may remove some. */
+    Map<TopicIdPartition, List<PlannedRecord>> batches() {
+        return batches;
+    }
+}

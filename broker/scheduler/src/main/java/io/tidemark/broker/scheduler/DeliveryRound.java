@@ -1,0 +1,177 @@
+package io.tidemark.broker.scheduler;
+
+import io.tidemark.broker.api.FanOut;
+import io.tidemark.broker.coordinator.AwaitedResponse;
+import io.tidemark.broker.scheduler.DeliveryPlan.PlannedRecord;
+import io.tidemark.broker.scheduler.HeldTargets.DeliveryTarget;
+import io.tidemark.broker.scheduler.LaneProducer.WriteOutcome;
+import io.tidemark.broker.scheduler.ScheduleIndex.ClaimOutcome;
+import io.tidemark.broker.scheduler.ScheduleLookup.LookupResult;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Delivers some due schedules in one transaction:
+ *
+ * <ol>
+ * <li>It reads their records.
+ * <li>It <em>claims</em> them, by writing their tombstones. These lock the keys, also for any later leader.
+ * <li>It replays the log up to the claims. What was cancelled before is left out. If something was replaced before, the
+ * round is aborted, since its tombstone would delete the new schedule.
+ * <li>It writes the records to their targets.
+ * <li>It commits.
+ * </ol>
+ *
+ * So the order of the log decides each race, and a round that loses one has written nothing to a target. Owned by the
+ * shard.
+ */
+final class DeliveryRound {
+    private static final Logger LOG = LoggerFactory.getLogger(DeliveryRound.class);
+    /** With this many bytes of records, a round reads no further one. */
+    static final int MAX_BYTES = 1 << 20;
+    /** The errors that the transaction causes, and not the target. */
+    private static final Set<Errors> TRANSACTION_ERRORS = Set.of(Errors.INVALID_PRODUCER_EPOCH,
+            Errors.INVALID_PRODUCER_ID_MAPPING, Errors.TRANSACTION_ABORTABLE);
+
+    /** How a round has ended. After the last two, its transaction may still be open. */
+    sealed interface RoundEnd {}
+
+    /** @param handled how many of its schedules were delivered, held or gone; the others did not fit */
+    record RoundCompleted(int delivered, int handled) implements RoundEnd {}
+
+    /** @param keys those that were written while they were claimed */
+    record RoundConflicted(Set<ScheduleId> keys) implements RoundEnd {}
+
+    /** @param problem null if the cause is a target, whose schedules are held now */
+    record RoundFailed(@Nullable String problem) implements RoundEnd {}
+
+    private final SchedulerParts parts;
+    private final LaneProducer producer;
+    private final List<PendingSchedule> schedules;
+    private final boolean isRetry;
+    private final Consumer<RoundEnd> callback;
+
+    /** @param schedules taken from the index, the earliest first */
+    DeliveryRound(SchedulerParts parts, LaneProducer producer, List<PendingSchedule> schedules,
+            boolean isRetry,
+            Consumer<RoundEnd> callback) {
+        this.parts = parts;
+        this.producer = producer;
+        this.schedules = schedules;
+        this.isRetry = isRetry;
+        this.callback = callback;
+    }
+
+    void begin() {
+        new ScheduleLookup<>(parts.log(), schedules, MAX_BYTES, record -> record, this::claim).readNext();
+    }
+
+    private void claim(Map<Long, LookupResult<ScheduleRecord>> records) {
+        DeliveryPlan plan = new DeliveryPlan(parts, isRetry);
+        plan.addAll(schedules, records);
+        List<SimpleRecord> claims = planned(plan).map(PlannedRecord::claim).toList();
+        if (claims.isEmpty()) {
+            callback.accept(new RoundCompleted(0, plan.handled()));
+            return;
+        }
+        producer.write(parts.id(), claims, written -> {
+            if (written.error() == Errors.NONE && written.baseOffset() >= 0)
+                awaitReplay(plan, written.baseOffset() + claims.size());
+            else
+                callback.accept(new RoundFailed(
+                        "Failed to write to " + parts.id().topicPartition() + ": " + written.why()));
+        });
+    }
+
+    private static Stream<PlannedRecord> planned(DeliveryPlan plan) {
+        return plan.batches().values().stream().flatMap(List::stream);
+    }
+
+    private void awaitReplay(DeliveryPlan plan, long claimEndOffset) {
+        AwaitedResponse<Boolean> replayed = new AwaitedResponse<>(parts.shard(),
+                parts.context().transactionTimeoutMs(),
+                isInTime -> {
+                    if (isInTime == null)
+                        callback.accept(new RoundFailed("The leader is too far behind in reading its log."));
+                    else
+                        judge(plan, claimEndOffset);
+                });
+        parts.replay().whenReplayed(claimEndOffset, () -> replayed.complete(true));
+    }
+
+    private void judge(DeliveryPlan plan, long claimEndOffset) {
+        Set<ScheduleId> conflicts = new HashSet<>();
+        for (List<PlannedRecord> batch : plan.batches().values()) {
+            batch.removeIf(each -> {
+                ClaimOutcome outcome = parts.index().judge(each.schedule(), producer.producerId(),
+                        claimEndOffset);
+                if (outcome == ClaimOutcome.CONFLICT)
+                    conflicts.add(each.schedule().id());
+                return outcome != ClaimOutcome.WON;
+            });
+        }
+        plan.batches().values().removeIf(List::isEmpty);
+        LOG.debug("The claims of {} below offset {} have {} conflicts and {} targets", parts.id(),
+                claimEndOffset,
+                conflicts.size(), plan.batches().size());
+        if (conflicts.isEmpty())
+            deliver(plan);
+        else
+            callback.accept(new RoundConflicted(conflicts));
+    }
+
+    private void deliver(DeliveryPlan plan) {
+        FanOut.<Map.Entry<TopicIdPartition, List<PlannedRecord>>, Boolean>run(plan.batches().entrySet(),
+                (batch, done) -> deliver(batch.getKey(), batch.getValue(), done), accepted -> {
+                    if (accepted.contains(false))
+                        callback.accept(new RoundFailed(null));
+                    else
+                        commit(plan);
+                });
+    }
+
+    private void deliver(TopicIdPartition to, List<PlannedRecord> batch, Consumer<Boolean> done) {
+        producer.write(to, batch.stream().map(PlannedRecord::delivery).toList(), written -> {
+            if (written.error() != Errors.NONE && !TRANSACTION_ERRORS.contains(written.error()))
+                hold(to, batch, written);
+            done.accept(written.error() == Errors.NONE);
+        });
+    }
+
+    private void hold(TopicIdPartition to, List<PlannedRecord> batch, WriteOutcome written) {
+        DeliveryTarget target = new DeliveryTarget(to.topic(), to.partition());
+        String failure = "Failed to write to " + to.topicPartition() + ": ";
+        for (int i = 0; i < batch.size(); i++) {
+            PendingSchedule schedule = batch.get(i).schedule();
+            if (!schedule.isPending())
+                continue;
+            if (written.refusals().isEmpty())
+                parts.held().holdForOutage(target, schedule, failure + written.why());
+            else if (written.refusals().containsKey(i))
+                parts.held().holdAsRefused(target, schedule, failure + written.refusals().get(i));
+        }
+    }
+
+    private void commit(DeliveryPlan plan) {
+        producer.commit(error -> {
+            if (error != Errors.NONE) {
+                callback.accept(new RoundFailed("Failed to commit a transaction: " + error + "."));
+                return;
+            }
+            // They are locked until their marker is replayed, and end then.
+            planned(plan).map(PlannedRecord::schedule).filter(PendingSchedule::isPending)
+                    .forEach(parts.index()::release);
+            callback.accept(new RoundCompleted((int) planned(plan).count(), plan.handled()));
+        });
+    }
+}

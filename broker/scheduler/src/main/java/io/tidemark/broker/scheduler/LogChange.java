@@ -1,0 +1,50 @@
+package io.tidemark.broker.scheduler;
+
+import io.tidemark.replication.producer.TransactionMarker;
+import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.RecordInput;
+import java.io.IOException;
+import java.util.List;
+
+/** What a record of the log means for the {@link ScheduleIndex}. */
+sealed interface LogChange {
+    /** The producer id of a record outside a transaction. */
+    long NO_TRANSACTION = -1;
+    /** The time of a tombstone. */
+    long NEVER = -1;
+
+    /** A schedule, or with {@link #NEVER} a tombstone. */
+    record KeyWritten(ScheduleId id, long offset, long dueMs, long producerId) implements LogChange {}
+
+    record TransactionEnded(long producerId, boolean isCommitted) implements LogChange {}
+
+    /** Adds the changes of a batch, from an offset on. Called on an I/O thread. */
+    static void parse(RecordBatch batch, long from, List<LogChange> changes) throws IOException {
+        if (batch.isControl()) {
+            TransactionMarker marker = TransactionMarker.read(batch);
+            if (marker != null)
+                changes.add(new TransactionEnded(batch.producerId(), !marker.isAbort()));
+            return;
+        }
+        long producerId = batch.isTransactional() ? batch.producerId() : NO_TRANSACTION;
+        try (RecordInput in = new RecordInput(batch)) {
+            for (int i = 0; i < batch.recordCount(); i++) {
+                ScheduleRecord.next(batch, in);
+                ScheduleRecord record = ScheduleRecord.read(batch, in);
+                if (record != null && record.offset() >= from)
+                    changes.add(
+                            new KeyWritten(ScheduleId.of(record.key()), record.offset(), dueMs(record),
+                                    producerId));
+            }
+        }
+    }
+
+    /** A malformed record, which only an earlier release can have accepted, is due at once, and is then reported. */
+    private static long dueMs(ScheduleRecord record) {
+        try {
+            return record.isTombstone() ? NEVER : Schedule.of(record).dueMs();
+        } catch (Schedule.MalformedSchedule e) {
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.tidemark.broker.scheduler;
+
+import io.tidemark.broker.scheduler.ScheduleLog.FailedRead;
+import io.tidemark.broker.scheduler.ScheduleLog.ParsedItems;
+import io.tidemark.replication.partition.ReplicaShard;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Replays the log into the index, from its start and then as it grows. Owned by the shard. */
+final class LogReplay {
+    private static final Logger LOG = LoggerFactory.getLogger(LogReplay.class);
+    private static final int READ_BYTES = 256 << 10;
+    private static final int RETRY_MS = 1_000;
+    /** More than the lanes and listings that can wait at once. Those beyond it have timed out. */
+    private static final int MAX_WAITERS = 64;
+
+    private record OffsetWaiter(long offset, Runnable task) {}
+
+    private final ReplicaShard shard;
+    private final ScheduleLog log;
+    private final ScheduleIndex index;
+    private final Runnable onProgress;
+    /** Where the log ended when this broker became its leader. */
+    private final long loadEndOffset;
+    private final List<OffsetWaiter> waiters = new ArrayList<>();
+    /** The index has exactly the records below this offset, which is at most the high watermark. */
+    private long nextOffset;
+    private @Nullable String problem;
+
+    LogReplay(ReplicaShard shard, ScheduleLog log, ScheduleIndex index, Runnable onProgress) {
+        this.shard = shard;
+        this.log = log;
+        this.index = index;
+        this.onProgress = onProgress;
+        nextOffset = shard.replica().log().logStartOffset();
+        loadEndOffset = shard.replica().log().logEndOffset();
+    }
+
+    void readNext() {
+        long from = nextOffset;
+        log.<LogChange>read(from, READ_BYTES, (batch, changes) -> {
+            LogChange.parse(batch, from, changes);
+            return true;
+        }, outcome -> {
+            switch (outcome) {
+                case ParsedItems<LogChange>(List<LogChange> changes, long next) -> apply(changes, next);
+                case FailedRead<LogChange>(String why) -> failed(why);
+            }
+        });
+    }
+
+    private void apply(List<LogChange> changes, long next) {
+        changes.forEach(index::apply);
+        nextOffset = next;
+        problem = null;
+        List<OffsetWaiter> reached = waiters.stream().filter(each -> each.offset() <= next).toList();
+        waiters.removeAll(reached);
+        reached.forEach(each -> each.task().run());
+        onProgress.run();
+        readNext();
+    }
+
+    /** Nothing is skipped, since the batch may have a cancellation. */
+    private void failed(String why) {
+        if (problem == null)
+            LOG.error("The scheduler of {} delivers nothing until it can read its log: {}",
+                    shard.replica().id(), why);
+        problem = "Failed to read the log: " + why + ".";
+        shard.schedule(RETRY_MS, this::readNext);
+    }
+
+    /** Runs a task when the index has all records below an offset, which may be at once or never. */
+    void whenReplayed(long offset, Runnable task) {
+        if (offset <= nextOffset) {
+            task.run();
+            return;
+        }
+        if (waiters.size() == MAX_WAITERS)
+            waiters.removeFirst();
+        waiters.add(new OffsetWaiter(offset, task));
+    }
+
+    boolean isLoaded() {
+        return nextOffset >= loadEndOffset;
+    }
+
+    /** Returns how many records this leader has appended that the index does not have yet. */
+    long unreplayedRecords() {
+        return shard.replica().log().nextOffset() - Math.max(nextOffset, loadEndOffset);
+    }
+
+    @Nullable
+    String problem() {
+        return problem;
+    }
+}

@@ -1,0 +1,148 @@
+package io.tidemark.broker.scheduler;
+
+import io.tidemark.broker.scheduler.HeldTargets.HeldTarget;
+import io.tidemark.broker.scheduler.TargetTopics.TargetTopic;
+import io.tidemark.common.config.key.TopicKeys;
+import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.SchedulerStatus;
+import io.tidemark.replication.partition.ReplicaShard;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Delivers the schedules of a partition while this broker leads it in one epoch. Owned by the shard. */
+final class PartitionScheduler {
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionScheduler.class);
+    /** The longest sleep, after which it notices a jump of the clock or a change of the metadata. */
+    private static final int MAX_SLEEP_MS = 500;
+
+    private final SchedulerContext context;
+    private final int leaderEpoch;
+    private final SchedulerParts parts;
+    private final DeliveryLane first;
+    private final DeliveryLane retries;
+    private Shard.Timer timer = () -> {};
+    private long chargedBytes;
+    private boolean hasLoaded;
+    private boolean isClosed;
+
+    PartitionScheduler(SchedulerContext context, ReplicaShard shard, int leaderEpoch) {
+        this.context = context;
+        this.leaderEpoch = leaderEpoch;
+        TopicIdPartition id = shard.replica().id();
+        ScheduleLog log = new ScheduleLog(shard, leaderEpoch, context.io());
+        ScheduleIndex index = new ScheduleIndex(context.randomness().nextLong());
+        parts = new SchedulerParts(context, shard, id, log, index,
+                new LogReplay(shard, log, index, this::advance),
+                new HeldTargets(id, context.clock()));
+        first = new DeliveryLane(parts, false, this::advance);
+        retries = new DeliveryLane(parts, true, this::advance);
+    }
+
+    void begin() {
+        parts.replay().readNext();
+        advance();
+    }
+
+    SchedulerParts parts() {
+        return parts;
+    }
+
+    int leaderEpoch() {
+        return leaderEpoch;
+    }
+
+    /** Begins the rounds that are possible now, and sets the timer for the next. */
+    private void advance() {
+        if (isClosed)
+            return;
+        charge(parts.index().sizeInBytes());
+        if (!hasLoaded && parts.replay().isLoaded())
+            loaded();
+        long sleepMs = hasLoaded ? Math.min(advance(first), advance(retries)) : MAX_SLEEP_MS;
+        timer.cancel();
+        timer = parts.shard().schedule(Math.clamp(sleepMs, 1, MAX_SLEEP_MS), () -> {
+            parts.log().wake();
+            advance();
+        });
+    }
+
+    private void loaded() {
+        hasLoaded = true;
+        LOG.info("Loaded {} schedules of {} in leader epoch {}", parts.index().size(),
+                parts.id().topicPartition(),
+                leaderEpoch);
+        first.open();
+        if (parts.index().hasOpenTransactions())
+            retries.open();
+    }
+
+    private long advance(DeliveryLane lane) {
+        long idleMs = lane.idleMs();
+        if (idleMs > 0)
+            return idleMs;
+        if (isPaused() || obstacle() != null)
+            return MAX_SLEEP_MS;
+        lane.beginRound();
+        return lane.idleMs();
+    }
+
+    private boolean isPaused() {
+        return context.images().settings().of(parts.id().topic()).get(TopicKeys.SCHEDULER_PAUSE);
+    }
+
+    /**
+     * Returns why no claim could be written now; otherwise null. A leader that may have been replaced could do no harm, but
+     * would abort the transactions of its successor.
+     */
+    private @Nullable String obstacle() {
+        TargetTopics topics = new TargetTopics(context.images());
+        TargetTopic own = topics.find(parts.id().topic());
+        if (own == null || !own.topic().id().equals(parts.id().topicId()))
+            return "The topic was deleted.";
+        if (context.images().mayHaveSuccessor(own.topic().partitions().get(parts.id().partition())))
+            return "The leader has lost its session with the controllers.";
+        return topics.outage(own, parts.id().partition());
+    }
+
+    private void charge(long bytes) {
+        context.budget().add(bytes - chargedBytes);
+        chargedBytes = bytes;
+    }
+
+    // ---- describing
+
+    SchedulerStatus status() {
+        long firstDueMs = parts.index().queues().mapToLong(ScheduleQueue::firstDueMs).min().orElseThrow();
+        long nowMs = context.clock().agreedMs();
+        return SchedulerStatus.newBuilder().setTopic(parts.id().topic()).setPartition(parts.id().partition())
+                .setPending(parts.index().size())
+                .setHeld(parts.held().all().stream().mapToLong(HeldTarget::size).sum())
+                .setOverdueMs(hasLoaded && firstDueMs < nowMs ? nowMs - firstDueMs : 0).setLoading(!hasLoaded)
+                .setPaused(isPaused())
+                .setProblem(
+                        Stream.of(parts.replay().problem(), obstacle(), first.problem(), retries.problem())
+                                .filter(Objects::nonNull).findFirst().orElse(""))
+                .build();
+    }
+
+    long delivered() {
+        return first.delivered() + retries.delivered();
+    }
+
+    long aborted() {
+        return first.aborted() + retries.aborted();
+    }
+
+    void close() {
+        isClosed = true;
+        timer.cancel();
+        parts.log().close();
+        first.close();
+        retries.close();
+        charge(0);
+    }
+}

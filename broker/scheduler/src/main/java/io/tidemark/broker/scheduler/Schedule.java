@@ -1,0 +1,190 @@
+package io.tidemark.broker.scheduler;
+
+import static io.tidemark.common.wire.ScheduleHeaders.DELAY_MS;
+import static io.tidemark.common.wire.ScheduleHeaders.EPOCH;
+import static io.tidemark.common.wire.ScheduleHeaders.KEY;
+import static io.tidemark.common.wire.ScheduleHeaders.OFFSET;
+import static io.tidemark.common.wire.ScheduleHeaders.PREFIX;
+import static io.tidemark.common.wire.ScheduleHeaders.TARGET_KEY;
+import static io.tidemark.common.wire.ScheduleHeaders.TARGET_PARTITION;
+import static io.tidemark.common.wire.ScheduleHeaders.TARGET_TOPIC;
+import static io.tidemark.common.wire.ScheduleHeaders.TIMESTAMP;
+import static io.tidemark.common.wire.ScheduleHeaders.TOPIC;
+
+import io.tidemark.broker.api.TopicNameChecks;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.record.internal.DefaultRecord;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the headers of a record ask for.
+ *
+ * @param dueMs in milliseconds since 1970
+ * @param partition at the target, or {@link #BY_KEY}
+ * @param key at the target
+ */
+record Schedule(ScheduleRecord record, long dueMs, String topic, int partition, @Nullable ByteBuffer key) {
+    static final int BY_KEY = -1;
+    static final int MAX_KEY_BYTES = 1_024;
+
+    /** In the year 5138. Today's time in milliseconds is greater, so that mistake is refused. */
+    private static final long MAX_DUE_MS = 100_000_000_000_000L;
+    /** The most that a record needs beside its key, value and headers. */
+    private static final int RECORD_OVERHEAD_BYTES = 32;
+    private static final int MAX_QUOTED_CHARS = 40;
+    private static final Pattern SECONDS = Pattern.compile("[0-9]{1,11}(\\.[0-9]{1,9})?");
+    private static final Pattern WHOLE_NUMBER = Pattern.compile("[0-9]{1,14}");
+    private static final Set<String> OF_PRODUCERS = Set.of(EPOCH, DELAY_MS, TARGET_TOPIC, TARGET_PARTITION,
+            TARGET_KEY);
+    /** These are ignored, so that an application can schedule a delivered record again with all its headers. */
+    private static final Set<String> OF_DELIVERIES = Set.of(KEY, TOPIC, OFFSET, TIMESTAMP);
+
+    /** A record is no valid schedule. The message is for its producer. */
+    static final class MalformedSchedule extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        MalformedSchedule(String why) {
+            super(why, null, false, false);
+        }
+
+        String why() {
+            return String.valueOf(getMessage());
+        }
+    }
+
+    /** Reads the headers of a record that is no tombstone. */
+    static Schedule of(ScheduleRecord record) throws MalformedSchedule {
+        if (record.isOversized())
+            throw new MalformedSchedule("A schedule may have at most %d bytes and %d headers."
+                    .formatted(ScheduleRecord.MAX_BYTES, ScheduleRecord.MAX_HEADERS));
+        if (record.key().remaining() > MAX_KEY_BYTES)
+            throw new MalformedSchedule(
+                    "The key of a schedule may have at most " + MAX_KEY_BYTES + " bytes.");
+        Map<String, Header> own = ownHeaders(record);
+        Header key = own.get(TARGET_KEY);
+        return new Schedule(record, dueMs(record, own), topic(own.get(TARGET_TOPIC)),
+                partition(own.get(TARGET_PARTITION)),
+                key == null ? record.key() : key.value() == null ? null : ByteBuffer.wrap(key.value()));
+    }
+
+    /** Checks that a tombstone is meant as a cancellation. */
+    static void requireCancellation(ScheduleRecord tombstone) throws MalformedSchedule {
+        if (!ownHeaders(tombstone).isEmpty())
+            throw new MalformedSchedule(
+                    "A record without a value cancels the schedule of its key, and cannot be"
+                            + " scheduled itself. Give it a value, or remove its scheduler headers.");
+    }
+
+    private static Map<String, Header> ownHeaders(ScheduleRecord record) throws MalformedSchedule {
+        Map<String, Header> own = new HashMap<>();
+        for (Header each : record.headers()) {
+            String name = each.key();
+            if (!name.startsWith(PREFIX) || OF_DELIVERIES.contains(name))
+                continue;
+            if (!OF_PRODUCERS.contains(name))
+                throw new MalformedSchedule("The header %s is unknown. A schedule can have %s."
+                        .formatted(quoted(name), String.join(", ", new TreeSet<>(OF_PRODUCERS))));
+            if (own.put(name, each) != null)
+                throw new MalformedSchedule("The record has the header " + name + " more than once.");
+        }
+        return own;
+    }
+
+    private static long dueMs(ScheduleRecord record, Map<String, Header> own) throws MalformedSchedule {
+        Header epoch = own.get(EPOCH);
+        Header delay = own.get(DELAY_MS);
+        if (epoch != null && delay == null)
+            return new BigDecimal(text(epoch, SECONDS, "a time in seconds since 1970, not milliseconds"))
+                    .movePointRight(3).setScale(0, RoundingMode.CEILING).longValueExact();
+        if (epoch != null || delay == null)
+            throw new MalformedSchedule(
+                    "A schedule needs either the header " + EPOCH + " or " + DELAY_MS + ".");
+        if (record.timestampMs() < 0 || record.timestampMs() > MAX_DUE_MS)
+            throw new MalformedSchedule(
+                    DELAY_MS + " counts from the record's timestamp, which is missing or invalid.");
+        return record.timestampMs()
+                + Long.parseLong(text(delay, WHOLE_NUMBER, "a whole number of milliseconds"));
+    }
+
+    private static String topic(@Nullable Header header) throws MalformedSchedule {
+        if (header == null)
+            throw new MalformedSchedule("A schedule needs the header " + TARGET_TOPIC + ".");
+        String name = text(header);
+        if (TopicNameChecks.isInvalid(name))
+            throw notAs(header, "the name of a topic");
+        return name;
+    }
+
+    private static int partition(@Nullable Header header) throws MalformedSchedule {
+        if (header == null)
+            return BY_KEY;
+        String expected = "the number of a partition";
+        long number = Long.parseLong(text(header, WHOLE_NUMBER, expected));
+        if (number > Integer.MAX_VALUE)
+            throw notAs(header, expected);
+        return (int) number;
+    }
+
+    private static String text(Header header, Pattern form, String expected) throws MalformedSchedule {
+        String text = text(header);
+        if (!form.matcher(text).matches())
+            throw notAs(header, expected);
+        return text;
+    }
+
+    private static String text(Header header) {
+        return header.value() == null ? "" : new String(header.value(), StandardCharsets.UTF_8);
+    }
+
+    private static MalformedSchedule notAs(Header header, String expected) {
+        return new MalformedSchedule(
+                "The header %s is %s, but must be text with %s.".formatted(header.key(), quoted(text(header)),
+                        expected));
+    }
+
+    private static String quoted(String text) {
+        String start = text.length() <= MAX_QUOTED_CHARS ? text : text.substring(0, MAX_QUOTED_CHARS) + "...";
+        return "'" + start.replaceAll("[^\\x20-\\x7e]", "?") + "'";
+    }
+
+    /** Returns its partition in a target with so many. Without a key there, that of the schedule selects one. */
+    int partitionIn(int partitions) {
+        return partition != BY_KEY ? partition : partitionOf(key == null ? record.key() : key, partitions);
+    }
+
+    /** Returns the partition that Kafka's Java producer selects for a key. */
+    static int partitionOf(ByteBuffer key, int partitions) {
+        return Utils.toPositive(Utils.murmur2(Utils.toArray(key))) % partitions;
+    }
+
+    /** Returns the record for the target. */
+    SimpleRecord toDelivery(String source, long nowMs) {
+        List<Header> headers = new ArrayList<>(record.headers());
+        headers.removeIf(each -> each.key().startsWith(PREFIX));
+        headers.add(new RecordHeader(KEY, Utils.toArray(record.key())));
+        headers.add(new RecordHeader(TOPIC, Utils.utf8(source)));
+        headers.add(new RecordHeader(OFFSET, Utils.utf8(Long.toString(record.offset()))));
+        headers.add(new RecordHeader(TIMESTAMP, Utils.utf8(Long.toString(record.timestampMs() / 1_000))));
+        return new SimpleRecord(nowMs, key, record.value(), headers.toArray(Header[]::new));
+    }
+
+    /** Returns the most that a record takes in a batch. */
+    static int sizeOf(SimpleRecord record) {
+        return DefaultRecord.sizeInBytes(0, 0, record.key(), record.value(), record.headers())
+                + RECORD_OVERHEAD_BYTES;
+    }
+}

@@ -1,0 +1,187 @@
+package io.tidemark.broker.scheduler;
+
+import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.TopicRights;
+import io.tidemark.broker.api.records.ScheduleValidation;
+import io.tidemark.broker.produce.BatchValidation.Invalid;
+import io.tidemark.broker.produce.BatchValidation.InvalidRecord;
+import io.tidemark.broker.produce.RecordChecks;
+import io.tidemark.broker.produce.SchemaValidation;
+import io.tidemark.broker.scheduler.TargetTopics.TargetTopic;
+import io.tidemark.common.budget.MemoryBudget;
+import io.tidemark.common.config.key.MemoryKeys;
+import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.port.Shard;
+import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.partition.Partition;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses at the write what could not be delivered. It checks the headers, then the producer's rights, and only then the
+ * targets, so that a refusal tells nothing about a hidden topic. Thread-safe.
+ */
+public final class ScheduleAdmission implements ScheduleValidation {
+    static final int MAX_TARGETS = 1_000;
+    /** How long a batch waits for a target that is unknown. The producer may just have created it through another broker. */
+    static final int METADATA_WAIT_MS = 500;
+    /** How much of the heap the copies for schema validation may take, beside that of one batch. */
+    private static final long MAX_COPIED_BYTES = 8 << 20;
+    private static final Optional<Invalid> BUSY = Optional
+            .of(new Invalid(SchemaValidation.RETRY, "The broker is too busy to check the schedules."));
+
+    /** The schedules of a batch for one target, as they would be delivered. */
+    private record TargetRecords(TargetTopic target, List<Integer> indexes, List<SimpleRecord> records) {}
+
+    private final HostedSchedulers schedulers;
+    private final SchedulerContext context;
+    private final TopicRights writable;
+    private final SchemaValidation schemas;
+    private final AtomicLong copiedBytes = new AtomicLong();
+
+    public ScheduleAdmission(HostedSchedulers schedulers, TopicRights writable, SchemaValidation schemas) {
+        this.schedulers = schedulers;
+        this.context = schedulers.context();
+        this.writable = writable;
+        this.schemas = schemas;
+    }
+
+    @Override
+    public CompletableFuture<Optional<Invalid>> check(Partition leader, ByteBuffer bytes,
+            ApiRequest<?> request) {
+        ScheduleBatch batch = new ScheduleBatch(leader.id(), bytes);
+        TopicImage own = context.images().get().topics().topic(leader.id().topicId());
+        if (own == null)
+            return CompletableFuture
+                    .completedFuture(Optional.of(new Invalid(Errors.UNKNOWN_TOPIC_OR_PARTITION, null)));
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        Optional<Invalid> refusal = batch
+                .check((_, record) -> checkHeaders(record, leader.id().partition(), own.partitions().size(),
+                        counts))
+                .or(() -> checkBudget(leader, counts.values().stream().mapToLong(Integer::longValue).sum()));
+        if (refusal.isPresent() || counts.isEmpty())
+            return CompletableFuture.completedFuture(refusal);
+        return checkRights(counts.keySet(), request).thenCompose(denial -> denial.isPresent()
+                ? CompletableFuture.completedFuture(denial)
+                : awaitMetadata(leader.shard(), counts.keySet()).thenCompose(_ -> checkTargets(batch)));
+    }
+
+    /** @param counts gets the number of schedules for each target */
+    private static @Nullable String checkHeaders(ScheduleRecord record, int partition, int partitions,
+            Map<String, Integer> counts) throws Schedule.MalformedSchedule {
+        int expected = Schedule.partitionOf(record.key(), partitions);
+        if (expected != partition)
+            return "Its key belongs to partition " + expected
+                    + ", where a cancellation would look for it. Use the"
+                    + " partitioner of Kafka's Java client, which is partitioner=murmur2_random in librdkafka.";
+        if (record.isTombstone()) {
+            Schedule.requireCancellation(record);
+            return null;
+        }
+        counts.merge(Schedule.of(record).topic(), 1, Integer::sum);
+        return counts.size() <= MAX_TARGETS ? null
+                : "A batch may have at most " + MAX_TARGETS + " target topics.";
+    }
+
+    /** Tombstones free memory, and so are never refused. */
+    private Optional<Invalid> checkBudget(Partition leader, long schedules) {
+        MemoryBudget budget = context.budget();
+        long bytes = schedules * ScheduleIndex.SCHEDULE_BYTES;
+        if (schedules == 0)
+            return Optional.empty();
+        if (!budget.admits(bytes))
+            return Optional.of(new Invalid(Errors.POLICY_VIOLATION,
+                    "The broker has no memory for more pending"
+                            + " schedules. Cancel some, or raise " + MemoryKeys.MEMORY_BUDGET_SCHEDULES_BYTES
+                            + "."));
+        // The budget does not count yet what is being replayed.
+        PartitionScheduler scheduler = schedulers.find(leader.shard(), leader.id());
+        long unreplayed = scheduler == null ? 0 : scheduler.parts().replay().unreplayedRecords();
+        return bytes + unreplayed * ScheduleIndex.SCHEDULE_BYTES <= budget.limitBytes() - budget.usedBytes()
+                ? Optional.empty() : BUSY;
+    }
+
+    private CompletableFuture<Optional<Invalid>> checkRights(Set<String> targets, ApiRequest<?> request) {
+        CompletableFuture<Optional<Invalid>> result = new CompletableFuture<>();
+        writable.resolve(request, targets::stream, rights -> result.complete(rights.isEmpty() ? BUSY
+                : targets.stream().filter(rights.get().negate()).findFirst()
+                        .map(denied -> new Invalid(Errors.TOPIC_AUTHORIZATION_FAILED,
+                                "A schedule needs the right to write to its target, " + denied + "."))));
+        return result;
+    }
+
+    private CompletableFuture<?> awaitMetadata(Shard shard, Set<String> targets) {
+        CompletableFuture<Boolean> known = new CompletableFuture<>();
+        if (targets.stream().allMatch(each -> context.images().get().topics().topic(each) != null))
+            known.complete(true);
+        else
+            shard.schedule(METADATA_WAIT_MS, () -> known.complete(false));
+        return known;
+    }
+
+    private CompletableFuture<Optional<Invalid>> checkTargets(ScheduleBatch batch) {
+        TargetTopics targets = new TargetTopics(context.images());
+        Map<String, TargetRecords> validated = new LinkedHashMap<>();
+        long nowMs = context.clock().wallMs();
+        Optional<Invalid> refusal = batch.check((index, record) -> {
+            if (record.isTombstone())
+                return null;
+            Schedule schedule = Schedule.of(record);
+            String prohibition = targets.prohibition(schedule.topic());
+            if (prohibition != null)
+                return prohibition;
+            TargetTopic target = Objects.requireNonNull(targets.find(schedule.topic()));
+            SimpleRecord delivery = schedule.toDelivery(batch.partition().topic(), nowMs);
+            if (target.log().acceptance().records().schemas() != null) {
+                TargetRecords same = validated.computeIfAbsent(schedule.topic(),
+                        _ -> new TargetRecords(target, new ArrayList<>(), new ArrayList<>()));
+                same.indexes().add(index);
+                same.records().add(delivery);
+            }
+            return target.objection(schedule, delivery);
+        });
+        CompletableFuture<Optional<Invalid>> result = CompletableFuture.completedFuture(refusal);
+        for (TargetRecords each : refusal.isEmpty() ? validated.values() : List.<TargetRecords>of())
+            result = result.thenCombine(checkSchemas(each, nowMs), (one, other) -> one.or(() -> other));
+        return result;
+    }
+
+    /** Validates the batch that the target would get, without its limit on the size of a batch. */
+    private CompletableFuture<Optional<Invalid>> checkSchemas(TargetRecords wanted, long nowMs) {
+        if (copiedBytes.get() > MAX_COPIED_BYTES)
+            return CompletableFuture.completedFuture(BUSY);
+        ByteBuffer copy = MemoryRecords
+                .withRecords(Compression.NONE, wanted.records().toArray(SimpleRecord[]::new))
+                .buffer();
+        SchemaValidation.Inspection inspection = schemas.begin(wanted.target().topic().name(),
+                Objects.requireNonNull(wanted.target().log().acceptance().records().schemas()));
+        LogConfig unlimited = LogConfig.DEFAULT
+                .with(new LogConfig.Acceptance(Integer.MAX_VALUE, false, Long.MAX_VALUE, Long.MAX_VALUE));
+        if (!RecordChecks.read(copy, unlimited, nowMs, inspection).havePassed())
+            throw new IllegalStateException(
+                    "the copy of a batch for " + wanted.target().topic().name() + " is invalid");
+        int bytes = copy.remaining();
+        List<Integer> indexes = wanted.indexes();
+        copiedBytes.addAndGet(bytes);
+        return inspection.finish(copy).thenApply(refusal -> {
+            copiedBytes.addAndGet(-bytes);
+            return refusal.flatMap(invalid -> ScheduleBatch.refusal(invalid.records().stream()
+                    .map(each -> new InvalidRecord(indexes.get(each.index()), each.error(), each.why()))
+                    .toList()))
+                    .or(() -> refusal);
+        });
+    }
+}

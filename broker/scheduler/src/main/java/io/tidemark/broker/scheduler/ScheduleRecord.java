@@ -1,0 +1,65 @@
+package io.tidemark.broker.scheduler;
+
+import io.tidemark.replication.log.LogConfig.RecordRules;
+import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.RecordInput;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A record of a topic with schedules.
+ *
+ * @param key the id of its schedule
+ * @param value null for a tombstone
+ * @param bytes its size without compression
+ * @param isOversized whether it exceeds a limit, so that its value and headers were not read
+ */
+record ScheduleRecord(long offset, long timestampMs, ByteBuffer key, @Nullable ByteBuffer value,
+        List<Header> headers,
+        int bytes, boolean isOversized) {
+    static final int MAX_BYTES = 8 << 20;
+    static final int MAX_HEADERS = 1_000;
+
+    /** Reads the next record up to its key, and returns its offset. Then comes {@link #read}, or a skip. */
+    static long next(RecordBatch batch, RecordInput in) throws IOException {
+        in.next(RecordRules.MAX_UNPACKED_BYTES);
+        return batch.baseOffset() + in.offsetDelta();
+    }
+
+    /** Reads the rest of the record. Returns null if it has no key, which no compacted topic accepts. */
+    static @Nullable ScheduleRecord read(RecordBatch batch, RecordInput in) throws IOException {
+        long offset = batch.baseOffset() + in.offsetDelta();
+        int bytes = (int) in.remaining();
+        ByteBuffer key = in.bytes(in.number());
+        ByteBuffer value = bytes > MAX_BYTES ? null : in.bytes(in.number());
+        long count = bytes > MAX_BYTES ? Long.MAX_VALUE : in.number();
+        boolean isOversized = count > MAX_HEADERS;
+        List<Header> headers = isOversized ? List.of() : headers(in, count);
+        in.skipRemaining();
+        return key == null ? null
+                : new ScheduleRecord(offset, in.timestampMs(), key, value, headers, bytes, isOversized);
+    }
+
+    private static List<Header> headers(RecordInput in, long count) throws IOException {
+        List<Header> headers = new ArrayList<>();
+        for (long i = 0; i < count; i++) {
+            ByteBuffer name = in.bytes(in.number());
+            if (name == null)
+                throw new IOException("a header has no name");
+            ByteBuffer value = in.bytes(in.number());
+            headers.add(new RecordHeader(Utils.utf8(name), Utils.toNullableArray(value)));
+        }
+        return headers;
+    }
+
+    /** Returns whether compaction takes it for the deletion of its key. */
+    boolean isTombstone() {
+        return value == null && bytes <= MAX_BYTES;
+    }
+}

@@ -1,0 +1,58 @@
+package io.tidemark.broker.scheduler;
+
+import io.tidemark.broker.api.records.ScheduleValidation;
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.produce.SchemaValidation;
+import io.tidemark.broker.scheduler.SchedulerContext.LaneResources;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.broker.transaction.TransactionKeys;
+import io.tidemark.common.budget.StateKind;
+import io.tidemark.common.metrics.MetricSource;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.internals.Topic;
+
+/** Checks, delivers and describes the schedules of the partitions that this broker leads. */
+public final class SchedulerService implements BrokerService {
+    private static final int TRANSACTION_TIMEOUT_MS = 30_000;
+    /** A round has its records in the heap about three times: as they were read, as batches, and as requests. */
+    private static final long HEAP_BYTES_PER_ROUND = 64L * DeliveryRound.MAX_BYTES;
+    private static final int MIN_ROUNDS = 2;
+    private static final int MAX_ROUNDS = 256;
+
+    private final BrokerContext broker;
+    private final HostedSchedulers schedulers;
+    private final ScheduleValidation validation;
+
+    /** @param schemas validates schedules for targets that require it */
+    public SchedulerService(BrokerContext broker, SchemaValidation schemas, long heapBytes) {
+        this.broker = broker;
+        int rounds = Math.clamp(heapBytes / HEAP_BYTES_PER_ROUND, MIN_ROUNDS, MAX_ROUNDS);
+        int timeoutMs = Math.min(TRANSACTION_TIMEOUT_MS,
+                broker.config().get(TransactionKeys.TRANSACTION_MAX_TIMEOUT_MS));
+        schedulers = new HostedSchedulers(
+                new SchedulerContext(broker.images(), broker.clock(), broker.randomness(),
+                        broker.io(), broker.budgets().of(StateKind.SCHEDULES),
+                        () -> broker.topics().createMissing(Topic.TRANSACTION_STATE_TOPIC_NAME, null),
+                        timeoutMs,
+                        new LaneResources(broker.peers().get(), new AtomicInteger(rounds)),
+                        new LaneResources(broker.peers().get(), new AtomicInteger(rounds / 2))),
+                broker.replicas());
+        validation = new ScheduleAdmission(schedulers, broker.authorization().writableTopics(), schemas);
+    }
+
+    public ScheduleValidation validation() {
+        return validation;
+    }
+
+    @Override
+    public List<NodeOperation<?>> operations() {
+        return new ScheduleStatuses(schedulers, broker.replicas()).operations();
+    }
+
+    @Override
+    public List<MetricSource> metrics() {
+        return List.of(new SchedulerMetrics(schedulers, broker.replicas()));
+    }
+}

@@ -1,0 +1,70 @@
+package io.tidemark.controller.decision.config;
+
+import static io.tidemark.common.config.key.TopicKeys.CLEANUP_POLICY;
+import static io.tidemark.common.config.key.TopicKeys.DELETE_RETENTION_MS;
+import static io.tidemark.common.config.key.TopicKeys.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE;
+import static io.tidemark.common.config.key.TopicKeys.REMOTE_STORAGE_ENABLE;
+import static io.tidemark.common.config.key.TopicKeys.SCHEDULER_ENABLE;
+import static io.tidemark.common.config.key.TopicKeys.SCHEDULER_PAUSE;
+
+import io.tidemark.common.config.ConfigSource;
+import io.tidemark.common.config.SchemaRules;
+import io.tidemark.common.config.TopicConfig;
+import io.tidemark.common.id.RegistryTopic;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.controller.decision.Refusal;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Validates the configs of topics with {@code scheduler.enable}. */
+final class SchedulerRules {
+    /** A leader must read each tombstone and transaction marker before compaction removes it. */
+    private static final long MIN_DELETE_RETENTION_MS = 3_600_000;
+
+    private SchedulerRules() {}
+
+    /** Returns what is invalid, in a sentence; empty if nothing is. */
+    static Optional<String> problem(String name, TopicConfig topic) {
+        if (!topic.get(SCHEDULER_ENABLE))
+            return !topic.get(SCHEDULER_PAUSE) ? Optional.empty()
+                    : Optional.of("scheduler.pause has no effect on a topic without scheduler.enable.");
+        if (Topic.isInternal(name) || name.equals(RegistryTopic.NAME)
+                || topic.get(ERRORS_DEADLETTERQUEUE_GROUP_ENABLE))
+            return Optional.of("An internal topic or a dead-letter topic cannot have scheduler.enable.");
+        if (topic.source(CLEANUP_POLICY) != ConfigSource.TOPIC_CONFIG
+                || !topic.get(CLEANUP_POLICY).equals(List.of("compact")))
+            return Optional.of("A topic with scheduler.enable needs cleanup.policy=compact:"
+                    + " retention would delete pending schedules.");
+        if (topic.get(REMOTE_STORAGE_ENABLE))
+            return Optional.of("A topic with scheduler.enable cannot have remote storage:"
+                    + " its leaders read it from their disks.");
+        if (SchemaRules.of(topic) != null)
+            return Optional.of("A topic with scheduler.enable cannot have schema validation of its own:"
+                    + " that of each record's target applies.");
+        return topic.get(DELETE_RETENTION_MS) >= MIN_DELETE_RETENTION_MS ? Optional.empty()
+                : Optional.of("A topic with scheduler.enable needs a delete.retention.ms of at least "
+                        + MIN_DELETE_RETENTION_MS + ": its leaders could miss a cancellation.");
+    }
+
+    /** Records that were written without the scheduler's checks would reach topics that their writers have no right to. */
+    static Optional<String> changeProblem(TopicConfig before, TopicConfig after) {
+        if (before.get(SCHEDULER_ENABLE).equals(after.get(SCHEDULER_ENABLE)))
+            return Optional.empty();
+        return Optional.of(after.get(SCHEDULER_ENABLE)
+                ? "scheduler.enable can only be set for a new topic: the records of this one were not checked."
+                : "scheduler.enable cannot be removed: set scheduler.pause to true, or delete the topic.");
+    }
+
+    /** An older broker would accept any record, and deliver none. */
+    static Optional<Refusal> refuseWithOlderNodes(ClusterImage image, TopicConfig topic) {
+        if (!topic.get(SCHEDULER_ENABLE)
+                || KnownFeatures.isSupportedByNodes(image, KnownFeatures.SCHEDULER, 1))
+            return Optional.empty();
+        return Optional
+                .of(new Refusal(Errors.INVALID_CONFIG, "scheduler.enable cannot be set while nodes of release"
+                        + " 1.1.0 or earlier would ignore it: upgrade all nodes, and unregister those that are gone."));
+    }
+}

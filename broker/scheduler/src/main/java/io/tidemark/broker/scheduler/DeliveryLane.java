@@ -45,7 +45,7 @@ final class DeliveryLane {
         this.onIdle = onIdle;
         resources = isRetry ? parts.context().retries() : parts.context().first();
         producer = new LaneProducer(parts.shard(), parts.context(), resources.peers(),
-                "__scheduler-" + parts.id().topicId() + "-" + parts.id().partition()
+                parts.id().topicId() + "-" + parts.id().partition()
                         + (isRetry ? "-retry" : ""),
                 onIdle);
     }
@@ -135,7 +135,7 @@ final class DeliveryLane {
     }
 
     void close() {
-        producer.close();
+        producer.close(isRunning);
         if (isRunning)
             resources.endRound();
         isRunning = false;

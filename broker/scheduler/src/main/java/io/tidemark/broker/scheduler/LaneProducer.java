@@ -43,6 +43,8 @@ import org.slf4j.LoggerFactory;
  * way or the other. The log then shows the outcome. Owned by the shard.
  */
 final class LaneProducer {
+    static final String ID_PREFIX = "__scheduler-";
+
     private static final Logger LOG = LoggerFactory.getLogger(LaneProducer.class);
     /** The versions of KIP-890, in which each transaction has an epoch of its own, and begins with sequence 0. */
     private static final short PRODUCE_VERSION = 13;
@@ -73,7 +75,7 @@ final class LaneProducer {
     private final Shard shard;
     private final SchedulerContext context;
     private final Peers peers;
-    private final String idPrefix;
+    private final String name;
     private final Runnable onOpen;
     private ProducerPhase state = ProducerPhase.UNOPENED;
     private int idNumber;
@@ -82,16 +84,16 @@ final class LaneProducer {
     private short producerEpoch;
     private @Nullable String problem;
 
-    LaneProducer(Shard shard, SchedulerContext context, Peers peers, String idPrefix, Runnable onOpen) {
+    LaneProducer(Shard shard, SchedulerContext context, Peers peers, String name, Runnable onOpen) {
         this.shard = shard;
         this.context = context;
         this.peers = peers;
-        this.idPrefix = idPrefix;
+        this.name = name;
         this.onOpen = onOpen;
     }
 
     private String transactionalId() {
-        return idPrefix + "-" + idNumber;
+        return ID_PREFIX + name + "-" + idNumber;
     }
 
     long producerId() {
@@ -205,8 +207,7 @@ final class LaneProducer {
     /** Commits the transaction. After an error it may be committed or not. */
     void commit(Consumer<Errors> callback) {
         call(this::coordinator, END_VERSION,
-                () -> new EndTxnRequestData().setTransactionalId(transactionalId()).setProducerId(producerId)
-                        .setProducerEpoch(producerEpoch).setCommitted(true),
+                () -> endRequest(true),
                 response -> ((EndTxnResponseData) response).errorCode(), RETRY_FOR_MS, (error, response) -> {
                     if (error == Errors.NONE && response instanceof EndTxnResponseData next) {
                         producerId = next.producerId();
@@ -214,6 +215,11 @@ final class LaneProducer {
                     }
                     callback.accept(error);
                 });
+    }
+
+    private EndTxnRequestData endRequest(boolean commits) {
+        return new EndTxnRequestData().setTransactionalId(transactionalId()).setProducerId(producerId)
+                .setProducerEpoch(producerEpoch).setCommitted(commits);
     }
 
     // ---- requests
@@ -257,8 +263,14 @@ final class LaneProducer {
         return context.clock().monotonicMs();
     }
 
-    /** An open transaction is left to the next leader, or to its timeout. */
-    void close() {
+    /**
+     * Tries once to abort an open transaction, which holds up the readers of its targets. Otherwise the next leader does, or
+     * its timeout.
+     */
+    void close(boolean mayBeInTransaction) {
+        int coordinator = mayBeInTransaction ? coordinator() : PartitionImage.NO_LEADER;
+        if (coordinator >= 0)
+            peers.send(coordinator, END_VERSION, endRequest(false), RESPONSE_TIMEOUT_MS, _ -> {});
         state = ProducerPhase.CLOSED;
     }
 }

@@ -14,6 +14,7 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -71,7 +73,7 @@ public final class ScheduleAdmission implements ScheduleValidation {
         Optional<Invalid> refusal = batch
                 .check((_, record) -> checkHeaders(record, leader.id().partition(), own.partitions().size(),
                         counts))
-                .or(() -> checkBudget(leader, counts.values().stream().mapToLong(Integer::longValue).sum()));
+                .or(() -> checkBudget(leader, bytes, request, counts));
         if (refusal.isPresent() || counts.isEmpty())
             return CompletableFuture.completedFuture(refusal);
         return checkRights(counts.keySet(), request).thenCompose(denial -> denial.isPresent()
@@ -96,12 +98,17 @@ public final class ScheduleAdmission implements ScheduleValidation {
                 : "A batch may have at most " + MAX_TARGETS + " target topics.";
     }
 
-    /** Tombstones free memory, and so are never refused. */
-    private Optional<Invalid> checkBudget(Partition leader, long schedules) {
-        MemoryBudget budget = context.budget();
-        long bytes = schedules * ScheduleIndex.SCHEDULE_BYTES;
-        if (schedules == 0)
+    /** Tombstones free memory, and so are never refused, except in a client's transaction: they take more until its end. */
+    private Optional<Invalid> checkBudget(Partition leader, ByteBuffer records, ApiRequest<?> request,
+            Map<String, Integer> counts) {
+        RecordBatch batch = new RecordBatch().wrap(records, records.position());
+        int recordBytes = batch.isTransactional() ? ScheduleIndex.UNCOMMITTED_BYTES
+                : ScheduleIndex.SCHEDULE_BYTES;
+        long bytes = recordBytes * (batch.isTransactional() && !isOfScheduler(request) ? batch.recordCount()
+                : counts.values().stream().mapToLong(Integer::longValue).sum());
+        if (bytes == 0)
             return Optional.empty();
+        MemoryBudget budget = context.budget();
         if (!budget.admits(bytes))
             return Optional.of(new Invalid(Errors.POLICY_VIOLATION,
                     "The broker has no memory for more pending"
@@ -110,8 +117,13 @@ public final class ScheduleAdmission implements ScheduleValidation {
         // The budget does not count yet what is being replayed.
         PartitionScheduler scheduler = schedulers.find(leader.shard(), leader.id());
         long unreplayed = scheduler == null ? 0 : scheduler.parts().replay().unreplayedRecords();
-        return bytes + unreplayed * ScheduleIndex.SCHEDULE_BYTES <= budget.limitBytes() - budget.usedBytes()
+        return bytes + unreplayed * recordBytes <= budget.limitBytes() - budget.usedBytes()
                 ? Optional.empty() : BUSY;
+    }
+
+    private static boolean isOfScheduler(ApiRequest<?> request) {
+        return request.body() instanceof ProduceRequestData body && body.transactionalId() != null
+                && body.transactionalId().startsWith(LaneProducer.ID_PREFIX);
     }
 
     private CompletableFuture<Optional<Invalid>> checkRights(Set<String> targets, ApiRequest<?> request) {

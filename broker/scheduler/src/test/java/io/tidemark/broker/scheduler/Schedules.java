@@ -1,0 +1,43 @@
+package io.tidemark.broker.scheduler;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
+
+/** Builds the records of schedules. */
+final class Schedules {
+    static final long NOW_MS = 1_700_000_000_000L;
+
+    private Schedules() {}
+
+    /** Returns headers from text such as {@code a=1 b}, in which {@code b} has no value. */
+    static Header[] headers(String text) {
+        return Stream.of(text.split(" ")).filter(each -> !each.isEmpty()).map(each -> each.split("=", 2))
+                .map(each -> new RecordHeader(each[0], each.length == 1 ? null : Utils.utf8(each[1])))
+                .toArray(Header[]::new);
+    }
+
+    static ScheduleRecord stored(String headers) {
+        return new ScheduleRecord(7, NOW_MS, ByteBuffer.wrap(Utils.utf8("id")),
+                ByteBuffer.wrap(Utils.utf8("value")),
+                List.of(headers(headers)), 100, false);
+    }
+
+    /** Returns a schedule that is due in a day. */
+    static SimpleRecord to(String target, String key, int valueBytes, String moreHeaders) {
+        return new SimpleRecord(System.currentTimeMillis(), Utils.utf8(key), new byte[valueBytes],
+                headers("scheduler-delay-ms=86400000 scheduler-target-topic=" + target + " " + moreHeaders));
+    }
+
+    static SimpleRecord to(String target, String key) {
+        return to(target, key, 1, "");
+    }
+
+    static SimpleRecord tombstone(String key, String headers) {
+        return new SimpleRecord(NOW_MS, Utils.utf8(key), null, headers(headers));
+    }
+}

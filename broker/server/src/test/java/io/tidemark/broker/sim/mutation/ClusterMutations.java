@@ -251,7 +251,7 @@ public final class ClusterMutations {
     static final List<Mutation> ALL = Stream
             .of(OF_REPLICATION, OF_OVERLOAD, OF_WRITES, OF_TRANSACTIONS, OF_GROUPS, OF_SHARES,
                     OF_REMOTE_STORAGE,
-                    MirrorMutations.ALL)
+                    MirrorMutations.ALL, SchedulerMutations.ALL)
             .flatMap(List::stream).toList();
 
     private ClusterMutations() {}

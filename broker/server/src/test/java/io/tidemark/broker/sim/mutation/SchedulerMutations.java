@@ -1,0 +1,40 @@
+package io.tidemark.broker.sim.mutation;
+
+import io.tidemark.broker.sim.ScheduledRecords;
+import io.tidemark.sim.mutation.Mutation;
+import java.util.List;
+
+/** Bugs that the simulation of schedules must detect. */
+final class SchedulerMutations {
+    private static final String SCHEDULER = "io.tidemark.broker.scheduler.";
+
+    static final List<Mutation> ALL = List.of(
+            of("trusts its machine's clock", 0, "DeliveryLane", "clock.agreedMs(), limit",
+                    "clock.wallMs(), limit"),
+            of("delivers before it has replayed its claims", 4, "DeliveryRound",
+                    "whenReplayed(claimEndOffset,", "whenReplayed(0,"),
+            of("delivers what was cancelled before its claim", 0, "DeliveryRound",
+                    "return outcome != ClaimOutcome.WON;", "return false;"),
+            of("commits a claim that deletes a newer schedule", 0, "ScheduleIndex",
+                    "current == null || current.offset >= claimEndOffset", "true"),
+            of("ignores an open transaction before its claim", 0, "ScheduleIndex",
+                    "holders.size() > (holders.contains(producerId) ? 1 : 0)", "false"),
+            of("applies aborted transactions", 0, "LogChange", "!marker.isAbort()", "true"),
+            of("lets a commit override later records", 0, "ScheduleIndex", "each.offset() < written.offset()",
+                    "false"),
+            of("forgets a schedule whose lock was aborted", 1, "ScheduleIndex",
+                    "schedule != null && locked.contains(schedule)", "false"),
+            of("commits although a target has refused", 0, "DeliveryRound", "accepted.contains(false)",
+                    "false"),
+            of("never tries refused records again", 0, "HeldTargets", "retried = refused;", ""),
+            of("takes records for absent that it has not read", 4, "ScheduleLookup",
+                    "offsets[next] < endOffset",
+                    "offsets[next] <= endOffset"));
+
+    private SchedulerMutations() {}
+
+    private static Mutation of(String claim, int knownSeed, String type, String from, String to) {
+        return new Mutation("a scheduler " + claim, ScheduledRecords.Runner.class, knownSeed,
+                SCHEDULER + type, from, to);
+    }
+}

@@ -59,6 +59,10 @@ final class HeldTargets {
             return waiting.size() + retried.size() + refused.size();
         }
 
+        long firstDueMs() {
+            return queues().mapToLong(ScheduleQueue::firstDueMs).min().orElseThrow();
+        }
+
         /** Returns null if the target has recovered, and only its backlog is left. */
         @Nullable
         String reason() {

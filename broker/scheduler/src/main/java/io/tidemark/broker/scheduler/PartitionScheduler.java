@@ -122,7 +122,7 @@ final class PartitionScheduler {
                 .setPending(parts.index().size())
                 .setHeld(parts.held().all().stream().mapToLong(HeldTarget::size).sum())
                 .setOverdueMs(hasLoaded && firstDueMs < nowMs ? nowMs - firstDueMs : 0).setLoading(!hasLoaded)
-                .setPaused(isPaused())
+                .setPaused(isPaused()).setUnreadable(parts.replay().problem() != null)
                 .setProblem(
                         Stream.of(parts.replay().problem(), obstacle(), first.problem(), retries.problem())
                                 .filter(Objects::nonNull).findFirst().orElse(""))

@@ -81,12 +81,14 @@ final class ScheduleStatuses {
 
     private static SchedulesPart describe(PartitionScheduler scheduler) {
         TopicIdPartition id = scheduler.parts().id();
+        long nowMs = scheduler.parts().context().clock().agreedMs();
         return SchedulesPart.newBuilder().addSchedulers(scheduler.status())
                 .addAllHeldTargets(largest(scheduler.parts().held().all().stream()
                         .filter(each -> each.reason() != null && each.size() > 0)
                         .map(each -> HeldTargetStatus.newBuilder().setSource(id.topic())
                                 .setSourcePartition(id.partition()).setTarget(each.target().topic())
                                 .setTargetPartition(each.target().partition()).setCount(each.size())
+                                .setOverdueMs(Math.max(0, nowMs - each.firstDueMs()))
                                 .setReason(Objects.requireNonNull(each.reason())).build())))
                 .build();
     }

@@ -20,10 +20,15 @@ final class ClockOffsets {
     /** Among so few nodes a new one may move the middle far, so it is computed at once. */
     private static final int FEW_NODES = 100;
 
+    /** How long the first node waits for a second one, before its own clock counts as that of most nodes. */
+    static final long ALONE_AFTER_MS = 10_000;
+
+    /** @param aheadMs ahead of the controller's monotonic clock, so that a jump of its wall clock outdates no reading */
     private record Reading(long aheadMs, long atMs) {}
 
     private final Clock clock;
     private final Map<Integer, Reading> byNode = new LinkedHashMap<>();
+    private long firstPullMs;
     private long middleMs;
     private long computedAtMs = Long.MIN_VALUE;
 
@@ -39,10 +44,12 @@ final class ClockOffsets {
     void onPull(int nodeId, long wallMs) {
         if (wallMs == 0)
             return;
+        if (byNode.isEmpty())
+            firstPullMs = clock.monotonicMs();
         boolean isNew = byNode.remove(nodeId) == null;
         if (byNode.size() >= PullProgressTracker.MAX_NODES)
             byNode.remove(byNode.keySet().iterator().next());
-        byNode.put(nodeId, new Reading(wallMs - clock.wallMs(), clock.monotonicMs()));
+        byNode.put(nodeId, new Reading(wallMs - clock.monotonicMs(), clock.monotonicMs()));
         if ((isNew && byNode.size() <= FEW_NODES) || clock.monotonicMs() - computedAtMs >= MIDDLE_MS)
             compute();
     }
@@ -55,10 +62,11 @@ final class ClockOffsets {
         computedAtMs = nowMs;
     }
 
-    /** How far a node's clock is ahead of those of most nodes; empty if its time is unknown. */
+    /** How far a node's clock is ahead of those of most nodes; empty if that is unknown. */
     OptionalLong aheadMs(int nodeId) {
         Reading known = byNode.get(nodeId);
-        return known == null ? OptionalLong.empty() : OptionalLong.of(known.aheadMs - middleMs);
+        boolean isTooEarly = byNode.size() == 1 && clock.monotonicMs() - firstPullMs < ALONE_AFTER_MS;
+        return known == null || isTooEarly ? OptionalLong.empty() : OptionalLong.of(known.aheadMs - middleMs);
     }
 
     void clear() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.SimulatedClock;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ClockOffsetsTest {
@@ -35,6 +36,35 @@ class ClockOffsetsTest {
         pull(3, -100_000);
         assertThat(clocks.aheadMs(1)).hasValue(100_000);
         assertThat(clocks.aheadMs(3)).hasValue(0);
+    }
+
+    @Test
+    void aJumpOfTheControllersClockIsNoticedBeforeTheOthersPullAgain() {
+        List.of(1, 2, 3).forEach(node -> pull(node, 0));
+        clock.jumpWallMs(100_000);
+        pull(1, 0);
+
+        assertThat(clocks.aheadMs(1)).hasValue(100_000);
+    }
+
+    @Test
+    void theFirstNodeThatPullsFromANewControllerIsNoMajority() {
+        pull(2, 0);
+        clock.advanceMs(ClockOffsets.ALONE_AFTER_MS);
+        clocks.clear();
+        pull(1, 100_000);
+        assertThat(clocks.aheadMs(1)).isEmpty();
+
+        pull(2, 0);
+        assertThat(clocks.aheadMs(1)).hasValue(100_000);
+    }
+
+    @Test
+    void aNodeThatStaysAloneIsItsOwnMajority() {
+        pull(1, 100_000);
+        clock.advanceMs(ClockOffsets.ALONE_AFTER_MS);
+
+        assertThat(clocks.aheadMs(1)).hasValue(0);
     }
 
     @Test

@@ -84,6 +84,10 @@ final class DeliveryLane {
             schedules.stream().filter(parts.index()::isTaken).forEach(queue::add);
             if (target != null && outcome instanceof RoundCompleted completed && completed.delivered() > 0)
                 target.succeeded(clock.monotonicMs());
+            if (outcome instanceof RoundCompleted completed
+                    && (schedules.size() == MAX_SCHEDULES || completed.handled() < schedules.size()))
+                notBeforeMs = Math.max(notBeforeMs, resources.pace()
+                        .nextRoundMs(parts.shard().replica().shard(), nowMs, clock.monotonicMs()));
             ended(outcome, schedules.size());
         }).begin();
     }

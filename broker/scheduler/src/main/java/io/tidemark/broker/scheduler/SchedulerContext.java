@@ -26,7 +26,11 @@ public record SchedulerContext(MetadataCache images, Clock clock, Randomness ran
      *
      * @param freeRounds how many more rounds may run at once, which bounds their memory
      */
-    public record LaneResources(Peers peers, AtomicInteger freeRounds) {
+    public record LaneResources(Peers peers, AtomicInteger freeRounds, BacklogPace pace) {
+        public LaneResources(Peers peers, AtomicInteger freeRounds) {
+            this(peers, freeRounds, new BacklogPace());
+        }
+
         boolean tryBeginRound() {
             return freeRounds.getAndUpdate(free -> Math.max(0, free - 1)) > 0;
         }

@@ -20,6 +20,7 @@ import io.tidemark.cli.quotas.QuotasCommand;
 import io.tidemark.cli.reassign.ReassignCommand;
 import io.tidemark.cli.records.RecordsCommand;
 import io.tidemark.cli.records.SearchCommand;
+import io.tidemark.cli.schedules.SchedulesCommand;
 import io.tidemark.cli.schemas.SchemasCommand;
 import io.tidemark.cli.status.ClusterCommand;
 import io.tidemark.cli.status.ExplainCommand;
@@ -59,6 +60,7 @@ final class Commands {
         commands.put("produce", ProduceCommand.class);
         commands.put("consume", ConsumeCommand.class);
         commands.put("search", SearchCommand.class);
+        commands.put("schedules", SchedulesCommand.class);
         commands.put("schemas", SchemasCommand.class);
         commands.put("groups", GroupsCommand.class);
         commands.put("clients", ClientsCommand.class);

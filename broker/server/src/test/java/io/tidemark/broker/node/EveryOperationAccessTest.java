@@ -40,6 +40,8 @@ import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.RemoteStoragePart;
 import io.tidemark.common.status.ScanRequest;
+import io.tidemark.common.status.SchedulesPart;
+import io.tidemark.common.status.SchedulesRequest;
 import io.tidemark.common.status.ScrubPart;
 import io.tidemark.common.status.ScrubRequest;
 import io.tidemark.common.status.SearchPart;
@@ -239,6 +241,33 @@ class EveryOperationAccessTest {
         clock.advanceMs(TimeUnit.MINUTES.toMillis(1));
         ask(request, read);
         assertThat(audited).hasSize(2);
+    }
+
+    @Test
+    void aListOfSchedulesNeedsReadAndIsAudited() {
+        SchedulesPart.Builder schedules = given(SchedulesPart.newBuilder());
+        NodeStatusRequest request = NodeStatusRequest.newBuilder()
+                .setSchedules(SchedulesRequest.newBuilder().setTopic("open")).build();
+        schedules.getScheduleListingBuilder().addSchedulesBuilder().setTarget(SECRET);
+
+        assertThat(ask(request, DESCRIBE, ON_OPEN).node().getMissingRight())
+                .endsWith("may not Read topic open");
+        assertThat(handled).isEmpty();
+        assertThat(ask(request, GrantedRights.onTopic(AclOperation.READ, "open")).get(SchedulesPart.class))
+                .isEqualTo(schedules.build());
+        assertThat(audited).singleElement().asString().endsWith("Lists the schedules of topic open");
+    }
+
+    @Test
+    void theStatusOfSchedulersNamesNoHiddenSourceOrTarget() {
+        SchedulesPart.Builder schedules = given(SchedulesPart.newBuilder());
+        schedules.addSchedulersBuilder().setTopic(SECRET);
+        schedules.addHeldTargetsBuilder().setSource(SECRET).setTarget("open");
+        schedules.addHeldTargetsBuilder().setSource("open").setTarget(SECRET)
+                .setReason("The partition " + SECRET + "-0 has no leader.");
+
+        assertThat(ask(CLUSTER, DESCRIBE, ON_OPEN).get(SchedulesPart.class).toString()).contains("open")
+                .doesNotContain(SECRET);
     }
 
     @Test

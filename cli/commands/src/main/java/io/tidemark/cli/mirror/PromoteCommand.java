@@ -9,6 +9,7 @@ import io.tidemark.common.admin.mirror.MirrorView;
 import io.tidemark.common.admin.mirror.PromotionObstacle;
 import io.tidemark.common.admin.mirror.PromotionWait;
 import io.tidemark.common.admin.mirror.SourceEnds;
+import io.tidemark.common.admin.schedules.ScheduleTopics;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.Table;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,10 +61,16 @@ final class PromoteCommand extends MirrorChangeCommand {
                 finding -> acceptsFindings || (acceptsMembers && finding.isOfMembers()));
         List<PromotionObstacle> obstacles = survey(wait);
         boolean isBlocked = obstacles.stream().anyMatch(PromotionObstacle::isLasting);
+        Map<String, Boolean> schedules = mirrors.transport().scheduleTopics(wait.view().readOnlyNames());
+        boolean deliversTwice = noteRunningSchedulers(schedules) && !acceptsFindings;
         if (dryRun) {
             print(wait);
-            return isBlocked ? 1 : 0;
+            notePaused(schedules);
+            return isBlocked || deliversTwice ? 1 : 0;
         }
+        if (deliversTwice)
+            throw new CommandException(
+                    "Nothing was promoted: pause the schedules at the source first, or add --accept-findings");
         requireNoDifference(wait.view());
         if (isBlocked)
             note("Fix what is blocked before you stop the clients, or the promotion may not finish.");
@@ -77,8 +85,20 @@ final class PromoteCommand extends MirrorChangeCommand {
             print(wait);
         }
         wait.view().findings().forEach(each -> MirrorOutput.print(each, err()));
+        notePaused(schedules);
         requireNoLaterWrites(mirrors, wait);
         return 0;
+    }
+
+    /** Returns whether the source still delivers schedules. A copy has the configs of its source. */
+    private boolean noteRunningSchedulers(Map<String, Boolean> isPausedByTopic) {
+        isPausedByTopic.forEach((topic, isPaused) -> {
+            if (!isPaused)
+                note("%s: both clusters would deliver the schedules of %s. Run '%s' at the source, and resume here after the promotion."
+                        .formatted(acceptsFindings ? "WARNING" : "Blocked", topic,
+                                ScheduleTopics.pauseCommand(topic)));
+        });
+        return isPausedByTopic.containsValue(false);
     }
 
     private List<PromotionObstacle> survey(PromotionWait wait) throws CommandException {

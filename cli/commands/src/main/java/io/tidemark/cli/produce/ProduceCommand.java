@@ -12,6 +12,8 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.ResourceSettings;
 import io.tidemark.common.admin.records.KeyPlacement;
 import io.tidemark.common.admin.records.KeyPlacement.Compaction;
+import io.tidemark.common.admin.schedules.ScheduleTopics;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.system.SystemClock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -20,6 +22,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -36,6 +40,7 @@ import picocli.CommandLine.Parameters;
         + "by all replicas in sync. Stops at the first line that is not written, with exit code 1.", footer = {
             "", "Examples:", "  echo hello | tidemark produce greetings",
             "  tidemark produce orders --key-separator : orders.txt",
+            "  echo 'call back' | tidemark produce reminders --delay 10m",
             "  tidemark produce images --key logo --whole-file logo.png"})
 public final class ProduceCommand extends ConnectingCommand implements OptionHints {
     /** A batch's codec. */
@@ -57,6 +62,9 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
 
     @Mixin
     EncodingOptions encoding;
+
+    @Mixin
+    DelayOptions delay;
 
     @Parameters(index = "0", paramLabel = "TOPIC")
     private String topic;
@@ -100,21 +108,61 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
         lines.check();
         try (ClusterClient clusterClient = options.connect()) {
             TopicDescription description = clusterClient.topic(topic, AclOperation.WRITE);
+            ProduceRun.LineConverter converter = line -> withHeaders(format.record(topic, partition, line));
+            if (delay.isGiven())
+                return schedule(clusterClient, lines, converter);
             ResourceSettings settings = ResourceSettings.ofTopicIfPermitted(clusterClient, topic);
-            TopicLimits limits = TopicLimits.of(description, settings);
-            KeyPlacement placement = KeyPlacement.of(clusterClient, description,
-                    searchTime.isZero() ? Compaction.OFF : Compaction.of(settings), SystemClock.INSTANCE,
-                    searchTime);
-            try (Producer<byte[], byte[]> producer = clusterClient.producer(requiredConfig(),
-                    limits.producerConfig())) {
-                RecordSender sender = new RecordSender(producer, limits.partitions());
-                ProduceRun run = new ProduceRun(lines, sender,
-                        new PlacingSender(sender, placement, SystemClock.INSTANCE, err()),
-                        new TimestampCheck(settings, acceptsAnyTimestamp, SystemClock.INSTANCE), err());
-                try (GracefulShutdown _ = new GracefulShutdown(run::stop, Duration.ZERO);
-                        DelayWatch _ = DelayWatch.start(clusterClient, topic, sender, err())) {
-                    return run.run(clusterClient, line -> withHeaders(format.record(topic, partition, line)));
-                }
+            return write(clusterClient, description, settings, lines, converter, () -> {});
+        }
+    }
+
+    private int schedule(ClusterClient clusterClient, InputLines lines, ProduceRun.LineConverter converter)
+            throws CommandException {
+        requireRightOnTarget(clusterClient);
+        TopicDescription schedules = clusterClient.topic(delay.topic(clusterClient), AclOperation.WRITE);
+        ResourceSettings settings = ResourceSettings.ofTopicIfPermitted(clusterClient, schedules.name());
+        ScheduleTopics.refuseOrdinary(schedules.name(), settings);
+        if (settings.values().isEmpty())
+            err().println("Warning: you may not describe the configs of " + schedules.name()
+                    + "; nothing is delivered unless it has scheduler.enable");
+        else if (settings.isTrue("scheduler.pause"))
+            err().println("Warning: nothing is delivered while " + schedules.name() + " has scheduler.pause");
+        ScheduleEnvelope envelope = delay.envelope(schedules);
+        return write(clusterClient, schedules, settings, lines, line -> {
+            ProducerRecord<byte[], byte[]> record = converter.record(line);
+            return record == null ? null : envelope.wrap(record);
+        }, () -> err().println(ConsoleText.sanitize(envelope.howToCancel())));
+    }
+
+    /** The leader checks that too, but Kafka's producer would report it as a missing right on the topic of the schedules. */
+    private void requireRightOnTarget(ClusterClient clusterClient) throws CommandException {
+        Set<AclOperation> rights = clusterClient.await(clusterClient.admin()
+                .describeTopics(List.of(topic), new DescribeTopicsOptions().includeAuthorizedOperations(true))
+                .allTopicNames())
+                .values().iterator().next().authorizedOperations();
+        if (rights != null && !rights.contains(AclOperation.WRITE))
+            throw new CommandException(
+                    "Nothing was scheduled: that needs the right to Write topic " + topic + ", its target");
+    }
+
+    /** @param afterWrites called at the end if any record was acknowledged, also after a failure or a signal */
+    private int write(ClusterClient clusterClient, TopicDescription to, ResourceSettings settings,
+            InputLines lines,
+            ProduceRun.LineConverter converter, Runnable afterWrites) throws CommandException {
+        TopicLimits limits = TopicLimits.of(to, settings);
+        KeyPlacement placement = KeyPlacement.of(clusterClient, to,
+                searchTime.isZero() ? Compaction.OFF : Compaction.of(settings), SystemClock.INSTANCE,
+                searchTime);
+        try (Producer<byte[], byte[]> producer = clusterClient.producer(requiredConfig(),
+                limits.producerConfig())) {
+            RecordSender sender = new RecordSender(producer, limits.partitions());
+            ProduceRun run = new ProduceRun(lines, sender,
+                    new PlacingSender(sender, placement, SystemClock.INSTANCE, err()),
+                    new TimestampCheck(settings, acceptsAnyTimestamp, SystemClock.INSTANCE), err(),
+                    afterWrites);
+            try (GracefulShutdown _ = new GracefulShutdown(run::stop, Duration.ZERO);
+                    DelayWatch _ = DelayWatch.start(clusterClient, to.name(), sender, err())) {
+                return run.run(clusterClient, converter);
             }
         }
     }
@@ -146,6 +194,8 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
 
     private LineFormat format() {
         String problem = encoding.problem(json || keySeparator != null || key != null);
+        if (problem == null)
+            problem = delay.problem();
         if (problem != null)
             throw usageError(problem);
         if (json && keySeparator != null)

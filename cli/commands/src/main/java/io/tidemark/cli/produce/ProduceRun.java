@@ -32,15 +32,17 @@ final class ProduceRun {
     private final PlacingSender placing;
     private final TimestampCheck timestamps;
     private final PrintWriter err;
+    private final Runnable afterWrites;
     private boolean hasWarnedOfEncoding;
 
     ProduceRun(InputLines lines, RecordSender sender, PlacingSender placing, TimestampCheck timestamps,
-            PrintWriter err) {
+            PrintWriter err, Runnable afterWrites) {
         this.lines = lines;
         this.sender = sender;
         this.placing = placing;
         this.timestamps = timestamps;
         this.err = err;
+        this.afterWrites = afterWrites;
     }
 
     /** Returns the exit code. */
@@ -48,7 +50,18 @@ final class ProduceRun {
         String problem = sendAll(converter);
         placing.release();
         sender.finish();
-        return sender.isStopped() ? 1 : conclude(clusterClient, problem);
+        if (sender.isStopped())
+            return 1;
+        try {
+            return conclude(clusterClient, problem);
+        } finally {
+            runAfterWrites();
+        }
+    }
+
+    private void runAfterWrites() {
+        if (sender.acknowledged() > 0)
+            afterWrites.run();
     }
 
     /** Sends records until the input ends or a record fails; returns the problem if the input has one, else null. */
@@ -120,6 +133,7 @@ final class ProduceRun {
         sender.stop(STOP_TIMEOUT);
         placing.printWarnings();
         err.println(acknowledged());
+        runAfterWrites();
     }
 
     private String acknowledged() {

@@ -12,6 +12,7 @@ import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.mirror.MirrorPromotion;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -176,6 +177,21 @@ class PromoteCommandTest {
         assertThat(promote("--yes --topics orders")).isZero();
         assertThat(brokers.monotonicMs()).isGreaterThanOrEqualTo(4_000);
         assertThat(brokers.promotions).singleElement().matches(each -> !each.getEnds());
+    }
+
+    @Test
+    void schedulesMustBePausedAtTheSourceAndResumedHere() throws Exception {
+        brokers.scheduleTopics = Map.of("orders", false);
+        assertThat(promote("--dry-run")).isOne();
+        assertThat(output.toString())
+                .containsPattern("Blocked: .*--topic orders scheduler.pause=true' at the source");
+        assertThatThrownBy(() -> promote("--yes")).hasMessageContaining("pause the schedules");
+        assertThat(brokers.promotions).isEmpty();
+        assertThat(promote("--dry-run --accept-findings")).isZero();
+
+        brokers.scheduleTopics = Map.of("orders", true);
+        assertThat(promote("--yes")).isZero();
+        assertThat(output.toString()).containsSubsequence("Promoted", "--topic orders scheduler.pause=false");
     }
 
     @Test

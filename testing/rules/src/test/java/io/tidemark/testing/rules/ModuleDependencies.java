@@ -46,7 +46,7 @@ final class ModuleDependencies {
             Map.entry("admin",
                     Set.of("port", "system", "text", "config", "metadata", "access", "quota", "sasl",
                             "status",
-                            "mirror", "schema", "balance")));
+                            "mirror", "schema", "balance", "budget")));
 
     private ModuleDependencies() {}
 

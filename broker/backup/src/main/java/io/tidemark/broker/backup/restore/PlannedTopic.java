@@ -64,6 +64,10 @@ record PlannedTopic(RestoreTarget target, String savedName, Map<String, String> 
         return target.getConfigsOrDefault(key.name(), defaults.getOrDefault(key.name(), "")).strip();
     }
 
+    boolean hasSchedules() {
+        return Boolean.parseBoolean(config(TopicKeys.SCHEDULER_ENABLE));
+    }
+
     boolean isCompacted() {
         return config(TopicKeys.CLEANUP_POLICY).contains("compact");
     }

@@ -117,6 +117,14 @@ final class RestoreOutcome {
         BackupResponse.Builder response = BackupResponse.newBuilder()
                 .addPoints(PointCatalog.summaryOf(plan.point())).addAllDefects(defects)
                 .addAllWarnings(warnings);
+        List<PlannedTopic> paused = plan.unfinished().stream().filter(PlannedTopic::hasSchedules).toList();
+        if (!paused.isEmpty())
+            response.addWarnings("The schedules of " + RestorePlan.namesOf(paused)
+                    + " are restored paused: those that were"
+                    + " delivered or cancelled after the point are pending again. Check them with 'tidemark schedules list',"
+                    + " and resume with 'tidemark configs set --topic "
+                    + (paused.size() == 1 ? paused.getFirst().name() : "TOPIC")
+                    + " scheduler.pause=false'.");
         Stream.concat(plan.topics().stream(), leftOut.stream())
                 .sorted(Comparator.comparing(PlannedTopic::name))
                 .forEach(each -> response.addTopics(

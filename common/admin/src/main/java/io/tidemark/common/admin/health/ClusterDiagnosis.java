@@ -71,6 +71,7 @@ public final class ClusterDiagnosis {
         findings.addAll(MirrorFindings.of(cluster));
         findings.addAll(BackupFindings.of(cluster));
         findings.addAll(RestoreFindings.of(cluster));
+        findings.addAll(ScheduleFindings.of(cluster));
         findings.addAll(CertificateFindings.of(cluster));
         findings.addAll(RemoteStorageFindings.of(cluster));
         findings.addAll(DamageFindings.of(cluster));
@@ -97,6 +98,7 @@ public final class ClusterDiagnosis {
         findings.addAll(StallFindings.of(cluster, diagnosis));
         findings.addAll(DiskFindings.ofPartitions(cluster));
         findings.addAll(RemoteStorageFindings.ofPartitions(cluster));
+        findings.addAll(ScheduleFindings.ofPartitions(cluster));
         findings.addAll(DamageFindings.of(cluster));
         findings.addAll(BackpressureFindings.of(cluster));
         findings.addAll(AcksFindings.of(cluster));

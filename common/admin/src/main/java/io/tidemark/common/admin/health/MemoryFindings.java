@@ -1,6 +1,7 @@
 package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.text.Wording;
+import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.status.BudgetUse;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.ResourcesPart;
@@ -33,9 +34,16 @@ final class MemoryFindings {
                                 budget.getDescription())
                         : use,
                 isRefusing ? use + " Existing ones are served." : "At the limit it refuses new ones.",
-                "Give the node more memory or raise %s, and restart it; or %s."
-                        .formatted(budget.getKey(), wayToFree(budget.getKey())))
+                remedy(budget.getKey()))
                 .about(List.of(broker)));
+    }
+
+    private static String remedy(String key) {
+        if (key.equals("memory.budget.schedules.bytes"))
+            return ("Raise %s, give the node that much more memory, and restart it; or cancel schedules that are not needed."
+                    + " More memory alone raises this budget to at most %d MiB.")
+                    .formatted(key, StateKind.SCHEDULES.maxDefaultBytes().orElseThrow() >> 20);
+        return "Give the node more memory or raise %s, and restart it; or %s.".formatted(key, wayToFree(key));
     }
 
     private static String wayToFree(String key) {

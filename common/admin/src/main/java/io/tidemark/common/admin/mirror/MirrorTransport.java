@@ -4,6 +4,7 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.PollingPause;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.NodeStatusResult;
+import io.tidemark.common.admin.schedules.ScheduleTopics;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.system.SystemClock;
 import java.time.Duration;
@@ -26,6 +27,9 @@ public interface MirrorTransport {
     Map<TopicPartition, Integer> leaderEpochs(Set<TopicPartition> partitions) throws CommandException;
 
     Set<String> topicNames() throws CommandException;
+
+    /** Returns those of the topics that have schedules, and for each whether it is paused. */
+    Map<String, Boolean> scheduleTopics(Collection<String> topics) throws CommandException;
 
     long monotonicMs();
 
@@ -57,6 +61,11 @@ public interface MirrorTransport {
         @Override
         public Set<String> topicNames() throws CommandException {
             return cluster.topicNames(false);
+        }
+
+        @Override
+        public Map<String, Boolean> scheduleTopics(Collection<String> topics) throws CommandException {
+            return ScheduleTopics.among(cluster, topics);
         }
 
         @Override

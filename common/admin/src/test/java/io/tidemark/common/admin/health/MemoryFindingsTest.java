@@ -23,6 +23,15 @@ class MemoryFindingsTest {
     }
 
     @Test
+    void theRemedyForSchedulesSaysThatMoreMemoryIsNotEnough() {
+        assertThat(MemoryFindings
+                .of(2, BudgetUse.newBuilder().setKey("memory.budget.schedules.bytes").setRefusing(true)
+                        .build())
+                .orElseThrow().remedy()).startsWith("Raise memory.budget.schedules.bytes")
+                .contains("cancel schedules", "at most 32 MiB");
+    }
+
+    @Test
     void refusalsDegradeTheClusterAtAnyUse() {
         HealthFinding finding = finding(10, true).orElseThrow();
         assertThat(finding.code()).isEqualTo("memoryBudgetExhausted");

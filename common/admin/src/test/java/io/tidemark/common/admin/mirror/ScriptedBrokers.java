@@ -43,6 +43,7 @@ public final class ScriptedBrokers implements MirrorTransport {
     public final List<MirrorRecopy> recopies = new ArrayList<>();
     public Consumer<MirrorRequest> beforeRequest = _ -> {};
     public Set<String> topicNames = Set.of("orders");
+    public Map<String, Boolean> scheduleTopics = Map.of();
     public boolean isSecondDown;
     public long nextEpochAtMs;
     private long nowMs;
@@ -105,6 +106,11 @@ public final class ScriptedBrokers implements MirrorTransport {
     @Override
     public Set<String> topicNames() {
         return topicNames;
+    }
+
+    @Override
+    public Map<String, Boolean> scheduleTopics(Collection<String> topics) {
+        return scheduleTopics;
     }
 
     @Override

@@ -1,0 +1,94 @@
+package io.tidemark.common.admin.schedules;
+
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.port.Clock;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.utils.Utils;
+
+/**
+ * Writes the tombstone of a pending schedule, and finds out whether it came in time. A delivery begins with a tombstone of
+ * its own, and the order of the log decides. So the cancellation has won if no other tombstone of the id precedes it.
+ */
+record ScheduleCancellation(ClusterClient cluster, Clock clock, TopicPartition partition, ByteBuffer id) {
+    private static final int READ_TIMEOUT_MS = 5_000;
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
+
+    /** No delivery that is unfinished now has its tombstone below this offset. */
+    long lastStableOffset() throws CommandException {
+        return cluster.await(cluster.admin().listOffsets(Map.of(partition, OffsetSpec.latest()),
+                new ListOffsetsOptions(IsolationLevel.READ_COMMITTED)).partitionResult(partition)).offset();
+    }
+
+    /** @param fromOffset below which no tombstone can belong to a delivery of the schedule */
+    CancelOutcome run(long fromOffset) throws CommandException {
+        long ownOffset = writeTombstone();
+        try {
+            return ownOffset <= fromOffset || hasNoTombstone(fromOffset, ownOffset) ? CancelOutcome.CANCELLED
+                    : CancelOutcome.UNCERTAIN;
+        } catch (KafkaException unreadable) {
+            return CancelOutcome.UNCERTAIN;
+        }
+    }
+
+    /** A repeated tombstone does no harm. An idempotent producer would hide the right that a user lacks. */
+    private long writeTombstone() throws CommandException {
+        cluster.topic(partition.topic(), AclOperation.WRITE);
+        try (Producer<byte[], byte[]> producer = cluster.producer(
+                Map.of(ProducerConfig.ACKS_CONFIG, "all", ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false),
+                Map.of())) {
+            return producer.send(
+                    new ProducerRecord<>(partition.topic(), partition.partition(), Utils.toArray(id), null))
+                    .get().offset();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RetriableException cause)
+                throw new CommandException(
+                        "The cancellation was not acknowledged, but may have been written: "
+                                + cause.getMessage(),
+                        cause);
+            throw cluster.failure(Objects.requireNonNullElse(e.getCause(), e));
+        } catch (InterruptedException e) {
+            throw CommandException.interrupted(e);
+        }
+    }
+
+    /** Returns false also if the range cannot be read in time. */
+    private boolean hasNoTombstone(long fromOffset, long endOffset) throws CommandException {
+        long deadlineMs = clock.monotonicMs() + READ_TIMEOUT_MS;
+        try (Consumer<byte[], byte[]> consumer = cluster
+                .consumer(Map.of(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_uncommitted",
+                        ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false,
+                        ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none",
+                        ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, (int) POLL_TIMEOUT.toMillis()), Map.of())) {
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, fromOffset);
+            while (clock.monotonicMs() < deadlineMs) {
+                for (ConsumerRecord<byte[], byte[]> each : consumer.poll(POLL_TIMEOUT)) {
+                    if (each.offset() >= endOffset)
+                        return true;
+                    if (each.value() == null && each.key() != null && id.equals(ByteBuffer.wrap(each.key())))
+                        return false;
+                }
+            }
+            return false;
+        }
+    }
+}

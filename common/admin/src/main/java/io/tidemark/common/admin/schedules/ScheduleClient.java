@@ -1,0 +1,172 @@
+package io.tidemark.common.admin.schedules;
+
+import com.google.protobuf.ByteString;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.PollingPause;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
+import io.tidemark.common.admin.cluster.ResourceSettings;
+import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.port.Clock;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.ScheduleListing;
+import io.tidemark.common.status.SchedulerStatus;
+import io.tidemark.common.status.SchedulesPart;
+import io.tidemark.common.status.SchedulesRequest;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Asks the leaders of one topic for its pending schedules, which needs the right to read it. */
+public final class ScheduleClient {
+    /** The most schedules that a leader lists. */
+    public static final int MAX_LISTED = 1_000;
+
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
+    private static final int RETRY_PAUSE_MS = 100;
+    /** For how long partitions are asked again. That covers a failover. */
+    private static final int PATIENCE_MS = 5_000;
+
+    private final ClusterClient cluster;
+    private final Clock clock;
+    private TopicDescription topic;
+
+    private ScheduleClient(ClusterClient cluster, Clock clock, TopicDescription topic) {
+        this.cluster = cluster;
+        this.clock = clock;
+        this.topic = topic;
+    }
+
+    /** Fails if the topic does not exist, or is known to have no schedules. */
+    public static ScheduleClient open(ClusterClient cluster, String topic, Clock clock)
+            throws CommandException {
+        TopicDescription description = cluster.topic(topic, AclOperation.READ);
+        ScheduleTopics.refuseOrdinary(topic, ResourceSettings.ofTopicIfPermitted(cluster, topic));
+        return new ScheduleClient(cluster, clock, description);
+    }
+
+    public ScheduleOverview earliest(int limit) throws CommandException {
+        return ask(IntStream.range(0, topic.partitions().size()).boxed().toList(),
+                SchedulesRequest.newBuilder().setLimit(limit));
+    }
+
+    /** Returns the schedule with an id if it is pending, and the counts of its partition alone. */
+    public ScheduleOverview withId(byte[] id) throws CommandException {
+        return ask(List.of(partitionOf(id).partition()),
+                SchedulesRequest.newBuilder().setLimit(1).setKey(ByteString.copyFrom(id)));
+    }
+
+    /** Returns the schedule with an id if it is pending, and fails if that is unknown. */
+    public Optional<ScheduleLine> find(byte[] id) throws CommandException {
+        ScheduleOverview found = withId(id);
+        if (!found.unanswered().isEmpty())
+            throw new CommandException(found.warnings().getFirst());
+        return found.earliest().stream().findFirst();
+    }
+
+    /** Cancels the schedule with an id if it is pending, which also needs the right to write to the topic. */
+    public CancelOutcome cancel(byte[] id) throws CommandException {
+        ScheduleCancellation cancellation = new ScheduleCancellation(cluster, clock, partitionOf(id),
+                ByteBuffer.wrap(id));
+        long stableOffset = cancellation.lastStableOffset();
+        ScheduleLine pending = find(id).orElse(null);
+        return pending == null ? CancelOutcome.NOT_PENDING
+                : cancellation.run(Math.max(stableOffset, pending.offset()));
+    }
+
+    private TopicPartition partitionOf(byte[] id) {
+        return new TopicPartition(topic.name(), ScheduleTopics.partitionOf(id, topic.partitions().size()));
+    }
+
+    private ScheduleOverview ask(List<Integer> partitions, SchedulesRequest.Builder request)
+            throws CommandException {
+        ScheduleOverview overview = new ScheduleOverview(topic.name(), new ArrayList<>(), new ArrayList<>(),
+                new TreeMap<>());
+        request.setTopic(topic.name());
+        askEach(partitions, request, overview);
+        long deadlineMs = clock.monotonicMs() + PATIENCE_MS;
+        while (!overview.unanswered().isEmpty() && clock.monotonicMs() < deadlineMs) {
+            PollingPause.ofMillis(RETRY_PAUSE_MS);
+            topic = cluster.topic(topic.name(), AclOperation.READ);
+            List<Integer> again = List.copyOf(overview.unanswered().keySet());
+            overview.unanswered().clear();
+            askEach(again, request, overview);
+        }
+        overview.schedulers().sort(Comparator.comparingInt(SchedulerStatus::getPartition));
+        return overview;
+    }
+
+    /** A request names one partition, so the leaders are asked in rounds. One that is silent is left out of the rest. */
+    private void askEach(List<Integer> partitions, SchedulesRequest.Builder request,
+            ScheduleOverview overview) throws CommandException {
+        Map<Node, Deque<Integer>> unasked = byLeader(partitions, overview);
+        while (!unasked.isEmpty()) {
+            Map<Node, NodeStatusRequest> round = new HashMap<>();
+            unasked.forEach((leader, left) -> round.put(leader,
+                    NodeStatusRequest.newBuilder().setSchedules(request.setPartition(left.getFirst()))
+                            .build()));
+            cluster.nodeStatusClient().ask(round, RESPONSE_TIMEOUT).forEach((leader, result) -> {
+                Deque<Integer> left = Objects.requireNonNull(unasked.get(leader));
+                SchedulesPart part = result.part(SchedulesPart.class);
+                if (part.hasScheduleListing()) {
+                    add(left.removeFirst(), part.getScheduleListing(), overview);
+                } else {
+                    left.forEach(each -> overview.unanswered().put(each,
+                            "broker " + leader.id() + " has not answered: "
+                                    + (result instanceof NotAnswered silence ? silence.detail()
+                                            : "it is overloaded, an earlier release, or not Tidemark")));
+                    left.clear();
+                }
+            });
+            unasked.values().removeIf(Deque::isEmpty);
+            List<ScheduleLine> lines = overview.earliest();
+            lines.sort(ScheduleLine.EARLIEST_FIRST);
+            lines.subList(Math.min(lines.size(), request.getLimit()), lines.size()).clear();
+        }
+    }
+
+    private Map<Node, Deque<Integer>> byLeader(List<Integer> partitions, ScheduleOverview overview) {
+        Map<TopicPartition, TopicPartitionInfo> described = TopicPartitions.byId(List.of(topic));
+        Map<Node, Deque<Integer>> byLeader = new HashMap<>();
+        for (int each : partitions) {
+            TopicPartitionInfo partition = described.get(new TopicPartition(topic.name(), each));
+            if (partition != null && TopicPartitions.hasLeader(partition))
+                byLeader.computeIfAbsent(partition.leader(), _ -> new ArrayDeque<>()).add(each);
+            else
+                overview.unanswered().put(each, "there is no leader");
+        }
+        return byLeader;
+    }
+
+    private static void add(int partition, ScheduleListing listing, ScheduleOverview overview) {
+        Errors error = Errors.forCode((short) listing.getErrorCode());
+        if (error == Errors.NONE) {
+            overview.schedulers().add(listing.getStatus());
+            listing.getSchedulesList()
+                    .forEach(each -> overview.earliest().add(ScheduleLine.of(partition, each)));
+            return;
+        }
+        overview.unanswered().put(partition, switch (error) {
+            case COORDINATOR_LOAD_IN_PROGRESS -> "the leader is still loading them, or is busy";
+            case NOT_LEADER_OR_FOLLOWER ->
+                "the leader runs no scheduler: the topic is a read-only copy, has no scheduler.enable, or is changing its leader";
+            default -> "the leader has responded with " + error;
+        });
+    }
+}

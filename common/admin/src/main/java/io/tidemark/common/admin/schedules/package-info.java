@@ -1,0 +1,8 @@
+/**
+ * Finds the topics with schedules, and lists and cancels their schedules. The commands and the console share it. Its
+ * calls block the thread that makes them.
+ */
+@NullMarked
+package io.tidemark.common.admin.schedules;
+
+import org.jspecify.annotations.NullMarked;

@@ -12,6 +12,7 @@ import io.tidemark.broker.console.moves.ReassignmentPages;
 import io.tidemark.broker.console.records.ProducePages;
 import io.tidemark.broker.console.records.RecordListPages;
 import io.tidemark.broker.console.records.RecordPages;
+import io.tidemark.broker.console.schedules.SchedulePages;
 import io.tidemark.broker.console.schemas.SchemaPages;
 import io.tidemark.broker.console.topics.TopicPages;
 import io.tidemark.broker.console.web.Routes;
@@ -28,6 +29,7 @@ public final class ConsoleSections {
         RecordListPages.addTo(routes);
         RecordPages.addTo(routes);
         ProducePages.addTo(routes);
+        SchedulePages.addTo(routes);
         GroupPages.addTo(routes);
         SchemaPages.addTo(routes);
         MirrorPages.addTo(routes);

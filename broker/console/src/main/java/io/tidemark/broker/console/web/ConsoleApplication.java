@@ -74,7 +74,7 @@ public final class ConsoleApplication {
         if (isChange && setup.isReadOnly())
             return renderer.failure(new PageFailure(403, "This console is read-only (console.read.only)"));
         try (Visit visit = new Visit(call, setup, clients, background)) {
-            return renderer.reply(handle(handler, visit));
+            return renderer.reply(handle(handler, visit), visit);
         } catch (CommandException | KafkaException e) {
             return renderer.failure(PageFailure.of(e, isChange));
         }

@@ -24,6 +24,9 @@ class ConsoleIT {
     class OfClients extends ClientPageCases {}
 
     @Nested
+    class OfSchedules extends SchedulePageCases {}
+
+    @Nested
     class OfGroups extends GroupPageCases {}
 
     @Nested

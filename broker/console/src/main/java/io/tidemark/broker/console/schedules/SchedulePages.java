@@ -1,0 +1,87 @@
+package io.tidemark.broker.console.schedules;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tidemark.broker.console.web.Formats;
+import io.tidemark.broker.console.web.Href;
+import io.tidemark.broker.console.web.MenuItem;
+import io.tidemark.broker.console.web.PageResult;
+import io.tidemark.broker.console.web.PageResult.FullPage;
+import io.tidemark.broker.console.web.PageResult.SeeOther;
+import io.tidemark.broker.console.web.Paged;
+import io.tidemark.broker.console.web.Routes;
+import io.tidemark.broker.console.web.View;
+import io.tidemark.broker.console.web.Visit;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.schedules.CancelOutcome;
+import io.tidemark.common.admin.schedules.ScheduleClient;
+import io.tidemark.common.admin.schedules.ScheduleLine;
+import io.tidemark.common.admin.schedules.ScheduleOverview;
+import java.util.Base64;
+
+/** Lists and cancels the schedules of a topic. An address has an id in base64, since it may be any bytes. */
+public final class SchedulePages {
+    /** With {@code isSearch}, the overview has only the schedule with one id, and the counts of its partition. */
+    public record ScheduleTab(ScheduleOverview overview, boolean isSearch, long nowMs,
+            Href here) implements View {}
+
+    public record CancelScheduleForm(String topic, ScheduleLine schedule) implements View {}
+
+    private SchedulePages() {}
+
+    public static void addTo(Routes routes) {
+        routes.page("topic-schedules", SchedulePages::list);
+        routes.page("topic-schedule-cancel", SchedulePages::preview);
+        routes.action("topic-schedule-cancel", SchedulePages::cancel);
+    }
+
+    private static PageResult list(Visit visit) throws CommandException {
+        ScheduleClient client = client(visit);
+        String sought = visit.text("q");
+        ScheduleOverview overview = sought.isEmpty() ? client.earliest(Paged.ROWS)
+                : client.withId(sought.getBytes(UTF_8));
+        return new FullPage(MenuItem.TOPICS, overview.topic(),
+                new ScheduleTab(overview, !sought.isEmpty(), visit.clock().wallMs(), visit.here()));
+    }
+
+    private static PageResult preview(Visit visit) throws CommandException {
+        return new FullPage(MenuItem.TOPICS, "Cancel schedule",
+                new CancelScheduleForm(visit.require("name"), pending(client(visit), visit)));
+    }
+
+    private static PageResult cancel(Visit visit) throws CommandException {
+        ScheduleClient client = client(visit);
+        String topic = visit.require("name");
+        String id = Formats.name(pending(client, visit).idText());
+        CancelOutcome outcome;
+        try {
+            outcome = client.cancel(id(visit));
+        } catch (CommandException e) {
+            visit.audit(
+                    "tries to cancel the schedule " + id + " of " + topic + ", without an acknowledgement");
+            throw e;
+        }
+        if (outcome != CancelOutcome.NOT_PENDING)
+            visit.audit("cancels the schedule " + id + " of " + topic);
+        if (outcome != CancelOutcome.CANCELLED)
+            throw new CommandException(outcome.sentence(id));
+        return new SeeOther(Href.to("topic-schedules").with("name", topic), outcome.sentence(id));
+    }
+
+    private static ScheduleClient client(Visit visit) throws CommandException {
+        return ScheduleClient.open(visit.cluster(), visit.require("name"), visit.clock());
+    }
+
+    private static ScheduleLine pending(ScheduleClient client, Visit visit) throws CommandException {
+        return client.find(id(visit)).orElseThrow(() -> new CommandException(
+                "This schedule is no longer pending: it was delivered or cancelled"));
+    }
+
+    private static byte[] id(Visit visit) throws CommandException {
+        try {
+            return Base64.getDecoder().decode(visit.require("id"));
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("The parameter 'id' is not in base64", e);
+        }
+    }
+}

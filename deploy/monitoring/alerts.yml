@@ -259,6 +259,26 @@ groups:
           summary: "The mirror {{ $labels.mirror }} lacks topics, configs, offsets or ACLs of its source"
           description: "'tidemark mirror status {{ $labels.mirror }}' lists what is not copied, and why."
 
+  - name: tidemark-schedules
+    rules:
+      - alert: TidemarkSchedulesOverdue
+        expr: max by (topic) (tidemark_schedules_overdue_seconds{job="tidemark"}) > 60
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Schedules of {{ $labels.topic }} are late by {{ $value | humanizeDuration }}"
+          description: "They stay pending. 'tidemark explain topic {{ $labels.topic }}' shows whether the topic is paused, or why deliveries fail."
+
+      - alert: TidemarkSchedulesHeld
+        expr: sum by (topic) (tidemark_schedules_held{job="tidemark"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} schedules of {{ $labels.topic }} are not accepted by their targets"
+          description: "They stay pending. 'tidemark explain topic {{ $labels.topic }}' names each target and the reason."
+
   - name: tidemark-backup
     rules:
       - alert: TidemarkBackupLate

@@ -306,6 +306,26 @@ tests:
           - labels: '{alertname="TidemarkMirrorNotSynchronized", mirror="blocked"}'
             value: 1
 
+  # Schedules that are late or held for a moment, as in a failover, raise no alert.
+  - interval: 2m
+    input_series:
+      - series: 'tidemark_schedules_overdue_seconds{job="tidemark", topic="stuck", partition="0"}'
+        values: 100 220 340 460 580
+      - series: 'tidemark_schedules_overdue_seconds{job="tidemark", topic="failover", partition="0"}'
+        values: 0 2 0 90 0
+      - series: 'tidemark_schedules_held{job="tidemark", topic="stuck", partition="0"}'
+        values: 3 3 3 3 3
+      - series: 'tidemark_schedules_held{job="tidemark", topic="failover", partition="0"}'
+        values: 0 5 0 0 5
+    promql_expr_test:
+      - expr: count by (alertname, topic) (ALERTS{alertname=~"TidemarkSchedules.*", alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - labels: '{alertname="TidemarkSchedulesOverdue", topic="stuck"}'
+            value: 1
+          - labels: '{alertname="TidemarkSchedulesHeld", topic="stuck"}'
+            value: 1
+
   # A backup is late after two intervals and ten minutes, and never without a schedule.
   - interval: 4m
     input_series:

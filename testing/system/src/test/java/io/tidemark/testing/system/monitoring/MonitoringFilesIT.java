@@ -75,10 +75,13 @@ class MonitoringFilesIT {
         }
     }
 
-    /** Creates a topic and a group, since the page has only metrics with a value. */
+    /** Creates topics and a group, since the page has only metrics with a value. */
     private static void commitOffset(String bootstrapServers) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers))) {
-            admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1))).all().get();
+            admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1),
+                    new NewTopic("schedules", 1, (short) 1)
+                            .configs(Map.of("scheduler.enable", "true", "cleanup.policy", "compact"))))
+                    .all().get();
             admin.alterConsumerGroupOffsets("billing",
                     Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0))).all().get();
         }

@@ -88,7 +88,8 @@ public final class BatchFuzzer implements FuzzTarget {
                 .with(new Acceptance(1 << 20, false, Long.MAX_VALUE, 3_600_000, rules, false));
     }
 
-    private static ByteBuffer repaired(CompressionType codec, byte[] batch) throws IOException {
+    /** Compresses the records of a batch, and gives it the right length and checksum. */
+    public static ByteBuffer repaired(CompressionType codec, byte[] batch) throws IOException {
         if (batch.length < RecordBatch.HEADER_BYTES)
             return ByteBuffer.wrap(batch);
         batch[ATTRIBUTES_AT + 1] |= codec.id;

@@ -3,6 +3,7 @@ package io.tidemark.testing.fuzz;
 import io.tidemark.broker.backup.restore.BackupFuzzer;
 import io.tidemark.broker.fetch.TaggedFieldFuzzer;
 import io.tidemark.broker.http.RequestLineFuzzer;
+import io.tidemark.broker.scheduler.ScheduleFuzzer;
 import io.tidemark.broker.search.BatchFuzzer;
 import io.tidemark.broker.search.FilterFuzzer;
 import io.tidemark.common.config.ConfigFuzzer;
@@ -42,6 +43,7 @@ public final class FuzzTargets {
             Map.entry("request-lines", RequestLineFuzzer::new),
             Map.entry("requests", RequestFuzzer::new),
             Map.entry("sasl", SaslFuzzer::new),
+            Map.entry("schedules", ScheduleFuzzer::new),
             Map.entry("schemas", SchemaFuzzer::new),
             Map.entry("stored-logs", StoredLogFuzzer::new),
             Map.entry("tagged-fields", TaggedFieldFuzzer::new),

@@ -5,6 +5,7 @@ import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.system.cluster.LogLevelCases;
 import io.tidemark.testing.system.groups.ExplainedGroupCases;
+import io.tidemark.testing.system.schedules.ScheduleCases;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -66,6 +67,10 @@ class SharedClusterIT {
 
     @Nested
     class OfPackages extends PackageCases {}
+
+    @Nested
+    @DisabledIfSystemProperty(named = "servers", matches = "kafka")
+    class OfSchedules extends ScheduleCases {}
 
     @Nested
     class OfVerify extends VerifyCases {}

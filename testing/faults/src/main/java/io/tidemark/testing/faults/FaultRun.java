@@ -18,6 +18,7 @@ import io.tidemark.testing.faults.machine.NodeSupervisor.UnexpectedEnd;
 import io.tidemark.testing.faults.rack.RackChecks;
 import io.tidemark.testing.faults.registry.RegistryWorkload;
 import io.tidemark.testing.faults.saturation.SaturatingLoad;
+import io.tidemark.testing.faults.schedules.ScheduleWorkload;
 import io.tidemark.testing.faults.steady.UsageWatch;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,6 +58,7 @@ final class FaultRun implements AutoCloseable {
     private final Map<String, String> coverage = new LinkedHashMap<>();
     private @Nullable RegistryWorkload registry;
     private @Nullable CombinedFeatures combined;
+    private @Nullable ScheduleWorkload schedules;
     private boolean isClosed;
 
     private FaultRun(RunOptions wanted, RunDirectory directory, RunLog log, Machines machines) {
@@ -131,6 +133,11 @@ final class FaultRun implements AutoCloseable {
         if (!idle.isEmpty())
             throw new IOException("The workloads " + idle + " have neither written nor read a record; see "
                     + directory.file("clients.txt"));
+        if (options.hasSchedules()) {
+            schedules = new ScheduleWorkload(machines.endpoint(), options.seed(), options.duration(),
+                    options.equipment().contains(Equipment.CLOCKS) ? machines.clocks() : null);
+            schedules.start(STARTS_WITHIN);
+        }
         if (options.hasRegistry()) {
             registry = new RegistryWorkload(machines.nodes(), machines.endpoint(), options.duration());
             registry.start(STARTS_WITHIN);
@@ -185,6 +192,10 @@ final class FaultRun implements AutoCloseable {
             checkProgress();
         PhaseReport.STDERR.begin("stopping the clients");
         findings.addAll(clients.stop());
+        if (schedules != null && isHealthy) {
+            findings.addAll(schedules.finish(ClusterHealth.RECOVERS_WITHIN, directory.file("schedules.txt")));
+            coverage.put("Schedules", schedules.totals());
+        }
         if (registry != null)
             finishRegistry(registry, isHealthy);
         log.event("the clients have ended");
@@ -285,6 +296,8 @@ final class FaultRun implements AutoCloseable {
                 registry.close();
             if (combined != null)
                 combined.close();
+            if (schedules != null)
+                schedules.close();
             nodes.close();
             clients.close();
             clients.collectHistories(directory.history());

@@ -74,6 +74,9 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--combined", description = "Adds TLS, logins, ACLs, quotas, schema validation, a compacted and tiered topic, and mirrors to and from a second cluster.")
     private boolean isCombined;
 
+    @Option(names = "--schedules", description = "Also writes, replaces and cancels scheduled records, with Kafka's producer and with kcat.")
+    private boolean hasSchedules;
+
     @Option(names = "--steady", description = "With --combined: injects no faults, and requires that memory, descriptors, threads and disk use level off. Give it an hour.")
     private boolean isSteady;
 
@@ -156,7 +159,8 @@ final class FaultsMain implements Callable<Integer> {
             results.add(
                     run(new RunOptions(each, platform(), layout(),
                             Duration.ofMillis((long) (minutes * 60_000)),
-                            kinds(), workloads(), hasRegistry, isSaturated(), chosenSeed, shards, Map.of())));
+                            kinds(), workloads(), hasRegistry, isSaturated(), hasSchedules, chosenSeed,
+                            shards, Map.of())));
         PhaseReport.STDERR.begin("writing the report");
         System.out.println("Report: " + RunResult.report(results));
         return results.getFirst().verdict().broken() == 0 ? 0 : 1;
@@ -172,6 +176,8 @@ final class FaultsMain implements Callable<Integer> {
                 "--registry excludes --against and --upgrade-from, whose nodes may have no registry");
         require(!isCombined || (against == null && upgradeFrom == null),
                 "--combined excludes --against and --upgrade-from, whose nodes may lack its features");
+        require(!hasSchedules || (against == null && upgradeFrom == null && !isCombined),
+                "--schedules excludes --against and --upgrade-from, whose nodes may have no scheduler, and --combined, since kcat does not log in");
         require(!isSteady || (isCombined && !hasRegistry),
                 "--steady needs --combined and excludes --registry; otherwise the workloads' own data keeps growing");
         require(!isSteady || (faults.isEmpty() && !inContainers),

@@ -28,12 +28,14 @@ import org.jspecify.annotations.Nullable;
  * @param workloads the workloads, each of which gets a process
  * @param hasRegistry whether clients also use the schema registry
  * @param isSaturated whether writers that do not wait for answers run beside the workloads
+ * @param hasSchedules whether clients also write, replace and cancel scheduled records
  * @param shards the shards of each node; null to let the seed choose
  * @param missing what the machines lack, each with the reason; known once they exist
  */
 record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout, Duration duration,
         List<FaultKind> faults,
-        List<FaultWorkload> workloads, boolean hasRegistry, boolean isSaturated, long seed,
+        List<FaultWorkload> workloads, boolean hasRegistry, boolean isSaturated, boolean hasSchedules,
+        long seed,
         @Nullable Integer shards,
         Map<Equipment, String> missing) {
     private static final int SEVERAL_SHARDS = 4;
@@ -63,7 +65,7 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
 
     RunOptions withMissing(Map<Equipment, String> lacking) {
         return new RunOptions(software, platform, layout, duration, faults, workloads, hasRegistry,
-                isSaturated, seed,
+                isSaturated, hasSchedules, seed,
                 shards, lacking);
     }
 
@@ -129,6 +131,7 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
                 + (isCombined() ? " --combined" : "")
                 + (hasRegistry ? " --registry" : "")
                 + (isSaturated ? " --load saturating" : "")
+                + (hasSchedules ? " --schedules" : "")
                 + (shards == null ? "" : " --shards " + shards)
                 + (product() == Product.KAFKA ? " --against kafka" : "")
                 + (software.upgradeFrom() == null ? "" : " --upgrade-from " + software.upgradeFrom())

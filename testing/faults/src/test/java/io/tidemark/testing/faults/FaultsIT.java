@@ -38,7 +38,7 @@ class FaultsIT {
         long seed = Long.getLong("seed", System.nanoTime());
         RunOptions options = new RunOptions(NodeSoftware.BUILT, FaultCluster.assumePlatform(), NODES,
                 DURATION,
-                RunOptions.usualFaults(NODES), workloads(seed), true, false, seed,
+                RunOptions.usualFaults(NODES), workloads(seed), true, false, false, seed,
                 Integer.getInteger("shards"),
                 Map.of());
 

@@ -6,6 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * A wall clock for each node, by the library faketime, which the nodes load. Their monotonic clocks stay as they are,
@@ -21,6 +27,10 @@ public final class NodeClocks {
     private final MachineShell hosts;
     private final Path directory;
     private final String library;
+    private final Set<Integer> ahead = ConcurrentHashMap.newKeySet();
+    /** Whether several clocks were ahead, from each time of this machine on. */
+    private final NavigableMap<Long, Boolean> severalAhead = new ConcurrentSkipListMap<>(
+            Map.of(Long.MIN_VALUE, false));
 
     private NodeClocks(MachineShell hosts, Path directory, String library) {
         this.hosts = hosts;
@@ -55,6 +65,17 @@ public final class NodeClocks {
     /** Sets a node's clock by seconds, which may be negative, and lets it run faster or slower. */
     public void set(int node, long seconds, double rate) throws IOException {
         hosts.shell(node, WRITE, file(node), String.format(Locale.ROOT, "%+d x%.3f", seconds, rate));
+        if (seconds > 0 || rate > 1)
+            ahead.add(node);
+        else
+            ahead.remove(node);
+        severalAhead.put(System.currentTimeMillis(), ahead.size() > 1);
+    }
+
+    /** Returns whether more than one clock was ahead at any time of a span. Those may then have been the majority. */
+    public boolean wereSeveralAhead(long fromMs, long untilMs) {
+        return severalAhead.subMap(Objects.requireNonNull(severalAhead.floorKey(fromMs)), true, untilMs, true)
+                .containsValue(true);
     }
 
     /** Sets a node's clock right again. */

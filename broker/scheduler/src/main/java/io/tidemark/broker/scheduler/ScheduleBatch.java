@@ -27,6 +27,10 @@ record ScheduleBatch(TopicIdPartition partition, ByteBuffer bytes) {
     /** Applies a check to the records, and returns the refusal of the batch if any of them fails. */
     Optional<Invalid> check(ScheduleCheck check) {
         RecordBatch batch = new RecordBatch().wrap(bytes, bytes.position());
+        // The log would clear the flag, and delays would then count from timestamps that were not checked.
+        if (batch.isLogAppendTime())
+            return Optional.of(new Invalid(Errors.INVALID_TIMESTAMP,
+                    "A producer must not set the timestamp type LogAppendTime."));
         List<InvalidRecord> invalid = new ArrayList<>();
         try (RecordInput in = new RecordInput(batch)) {
             for (int i = 0; i < batch.recordCount()

@@ -1,9 +1,10 @@
 package io.tidemark.broker.scheduler;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.common.port.Shard;
 import io.tidemark.sim.SimulatedScheduler;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class BacklogPaceTest {
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);

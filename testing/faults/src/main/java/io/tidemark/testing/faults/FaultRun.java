@@ -19,6 +19,7 @@ import io.tidemark.testing.faults.ordering.OrderedQueueWorkload;
 import io.tidemark.testing.faults.rack.RackChecks;
 import io.tidemark.testing.faults.registry.RegistryWorkload;
 import io.tidemark.testing.faults.saturation.SaturatingLoad;
+import io.tidemark.testing.faults.schedules.ScheduleWorkload;
 import io.tidemark.testing.faults.steady.UsageWatch;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,6 +60,7 @@ final class FaultRun implements AutoCloseable {
     private @Nullable RegistryWorkload registry;
     private @Nullable OrderedQueueWorkload orderedQueue;
     private @Nullable CombinedFeatures combined;
+    private @Nullable ScheduleWorkload schedules;
     private boolean isClosed;
 
     private FaultRun(RunOptions wanted, RunDirectory directory, RunLog log, Machines machines) {
@@ -133,6 +135,11 @@ final class FaultRun implements AutoCloseable {
         if (!idle.isEmpty())
             throw new IOException("The workloads " + idle + " have neither written nor read a record; see "
                     + directory.file("clients.txt"));
+        if (options.hasSchedules()) {
+            schedules = new ScheduleWorkload(machines.endpoint(), options.seed(), options.duration(),
+                    options.equipment().contains(Equipment.CLOCKS) ? machines.clocks() : null);
+            schedules.start(STARTS_WITHIN);
+        }
         if (options.hasRegistry()) {
             registry = new RegistryWorkload(machines.nodes(), machines.endpoint(), options.duration());
             registry.start(STARTS_WITHIN);
@@ -191,6 +198,10 @@ final class FaultRun implements AutoCloseable {
             checkProgress();
         PhaseReport.STDERR.begin("stopping the clients");
         findings.addAll(clients.stop());
+        if (schedules != null && isHealthy) {
+            findings.addAll(schedules.finish(ClusterHealth.RECOVERS_WITHIN, directory.file("schedules.txt")));
+            coverage.put("Schedules", schedules.totals());
+        }
         if (registry != null)
             finishRegistry(registry, isHealthy);
         if (orderedQueue != null && isHealthy) {
@@ -298,6 +309,8 @@ final class FaultRun implements AutoCloseable {
                 orderedQueue.close();
             if (combined != null)
                 combined.close();
+            if (schedules != null)
+                schedules.close();
             nodes.close();
             clients.close();
             clients.collectHistories(directory.history());

@@ -77,6 +77,9 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--combined", description = "Adds TLS, logins, ACLs, quotas, schema validation, a compacted and tiered topic, and mirrors to and from a second cluster.")
     private boolean isCombined;
 
+    @Option(names = "--schedules", description = "Also writes, replaces and cancels scheduled records, with Kafka's producer and with kcat.")
+    private boolean hasSchedules;
+
     @Option(names = "--steady", description = "With --combined: injects no faults, and requires that memory, descriptors, threads and disk use level off. Give it an hour.")
     private boolean isSteady;
 
@@ -159,7 +162,7 @@ final class FaultsMain implements Callable<Integer> {
             results.add(
                     run(new RunOptions(each, platform(), layout(),
                             Duration.ofMillis((long) (minutes * 60_000)),
-                            kinds(), workloads(), hasRegistry, hasOrderedQueue, isSaturated(), chosenSeed,
+                            kinds(), workloads(), hasRegistry, hasOrderedQueue, isSaturated(), hasSchedules, chosenSeed,
                             shards, Map.of())));
         PhaseReport.STDERR.begin("writing the report");
         System.out.println("Report: " + RunResult.report(results));
@@ -178,6 +181,8 @@ final class FaultsMain implements Callable<Integer> {
                 "--ordered-queue excludes --against, --upgrade-from and --combined");
         require(!isCombined || (against == null && upgradeFrom == null),
                 "--combined excludes --against and --upgrade-from, whose nodes may lack its features");
+        require(!hasSchedules || (against == null && upgradeFrom == null && !isCombined),
+                "--schedules excludes --against and --upgrade-from, whose nodes may have no scheduler, and --combined, since kcat does not log in");
         require(!isSteady || (isCombined && !hasRegistry),
                 "--steady needs --combined and excludes --registry; otherwise the workloads' own data keeps growing");
         require(!isSteady || (faults.isEmpty() && !inContainers),

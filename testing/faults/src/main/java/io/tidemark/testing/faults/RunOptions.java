@@ -29,12 +29,13 @@ import org.jspecify.annotations.Nullable;
  * @param hasRegistry whether clients also use the schema registry
  * @param hasOrderedQueue whether clients also use a share group that is ordered by key
  * @param isSaturated whether writers that do not wait for answers run beside the workloads
+ * @param hasSchedules whether clients also write, replace and cancel scheduled records
  * @param shards the shards of each node; null to let the seed choose
  * @param missing what the machines lack, each with the reason; known once they exist
  */
 record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout, Duration duration,
         List<FaultKind> faults,
-        List<FaultWorkload> workloads, boolean hasRegistry, boolean hasOrderedQueue, boolean isSaturated,
+        List<FaultWorkload> workloads, boolean hasRegistry, boolean hasOrderedQueue, boolean isSaturated, boolean hasSchedules,
         long seed,
         @Nullable Integer shards,
         Map<Equipment, String> missing) {
@@ -66,7 +67,7 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
     RunOptions withMissing(Map<Equipment, String> lacking) {
         return new RunOptions(software, platform, layout, duration, faults, workloads, hasRegistry,
                 hasOrderedQueue,
-                isSaturated, seed,
+                isSaturated, hasSchedules, seed,
                 shards, lacking);
     }
 
@@ -133,6 +134,7 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
                 + (hasRegistry ? " --registry" : "")
                 + (hasOrderedQueue ? " --ordered-queue" : "")
                 + (isSaturated ? " --load saturating" : "")
+                + (hasSchedules ? " --schedules" : "")
                 + (shards == null ? "" : " --shards " + shards)
                 + (product() == Product.KAFKA ? " --against kafka" : "")
                 + (software.upgradeFrom() == null ? "" : " --upgrade-from " + software.upgradeFrom())

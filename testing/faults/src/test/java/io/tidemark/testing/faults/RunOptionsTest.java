@@ -26,7 +26,7 @@ class RunOptionsTest {
     void aCheckOfLivenessDoesNotGetTheLongTimeoutsOfASteadyRun() {
         RunOptions options = new RunOptions(NodeSoftware.BUILT, Platform.NAMESPACES, THREE,
                 Duration.ofMinutes(1),
-                List.of(), List.of(FaultWorkload.PLAIN), false, false, true, 7, null, Map.of());
+                List.of(), List.of(FaultWorkload.PLAIN), false, false, true, false, 7, null, Map.of());
 
         assertThat(options.isSteady()).isFalse();
         assertThat(options.command()).contains(" --faults none", " --load saturating");

@@ -78,11 +78,14 @@ public final class KnownFeatures {
     /** Says that a node supports {@code share.ordering}; otherwise as {@link #DAMAGED_REPLICAS}. */
     public static final String SHARE_ORDERING = "share.ordering";
 
+    /** Says that a node supports {@code scheduler.enable}; otherwise as {@link #DAMAGED_REPLICAS}. */
+    public static final String SCHEDULER = "scheduler";
+
     /** The features with which a broker registers. */
     public static final List<SupportedFeature> OF_BROKERS = Stream
             .concat(ALL.stream(),
                     Stream.of(feature(MIRROR_REVISION, 1, 1), feature(WRITE_SETTINGS, 1, 1),
-                            feature(SHARE_ORDERING, 1, 1)))
+                            feature(SHARE_ORDERING, 1, 1), feature(SCHEDULER, 1, 1)))
             .toList();
 
     /** The features that a controller announces to the other voters. */

@@ -6,6 +6,7 @@ import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.system.cluster.LogLevelCases;
 import io.tidemark.testing.system.groups.ExplainedGroupCases;
 import io.tidemark.testing.system.groups.OrderedQueueCases;
+import io.tidemark.testing.system.schedules.ScheduleCases;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -71,6 +72,10 @@ class SharedClusterIT {
 
     @Nested
     class OfPackages extends PackageCases {}
+
+    @Nested
+    @DisabledIfSystemProperty(named = "servers", matches = "kafka")
+    class OfSchedules extends ScheduleCases {}
 
     @Nested
     class OfVerify extends VerifyCases {}

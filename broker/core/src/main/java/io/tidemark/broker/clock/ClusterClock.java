@@ -58,6 +58,11 @@ public final class ClusterClock implements Clock {
         return Math.min(wallMs(), known.agreedMs + sinceMs);
     }
 
+    @Override
+    public boolean isAgreed() {
+        return last != null;
+    }
+
     /**
      * Called when the clock was compared with those of the other nodes. A difference that congestion explains is ignored.
      *

@@ -84,10 +84,15 @@ final class PartitionScheduler {
         long idleMs = lane.idleMs();
         if (idleMs > 0)
             return idleMs;
-        if (isPaused() || obstacle() != null)
+        if (isPaused() || !isTimeKnown() || obstacle() != null)
             return MAX_SLEEP_MS;
         lane.beginRound();
         return lane.idleMs();
+    }
+
+    /** A node that has started with a wrong clock must not deliver before it has compared that with the others. */
+    private boolean isTimeKnown() {
+        return context.clock().isAgreed() || context.images().get().brokers().byId().size() == 1;
     }
 
     private boolean isPaused() {

@@ -52,6 +52,7 @@ public final class ScheduledRecords implements Workload {
     static final String TARGET = "t";
     static final String PICKY_TARGET = "u";
     private static final int TRANSACTION_TIMEOUT_MS = 2_000;
+    private static final int COMPARED_AFTER_MS = 1_000;
     private static final int MAX_TOGGLE_MS = 1_500;
     /** After the clients have stopped, all schedules are due within this time, except those of the next day. */
     private static final long ALL_DUE_MS = 10_000;
@@ -104,7 +105,8 @@ public final class ScheduledRecords implements Workload {
                 (_, _) -> new OddValuesOnly(), peers -> {
                     HostedSchedulers schedulers = new HostedSchedulers(
                             new SchedulerContext(incarnation.images,
-                                    new JumpingClock(in.scheduler.clock()),
+                                    new JumpingClock(in.scheduler.clock(),
+                                            in.scheduler.clock().monotonicMs() + COMPARED_AFTER_MS),
                                     in.random.fork("scheduler of " + incarnation), io,
                                     budget, () -> {}, TRANSACTION_TIMEOUT_MS,
                                     new LaneResources(peers.get(), new AtomicInteger(2)),
@@ -114,8 +116,16 @@ public final class ScheduledRecords implements Workload {
                 }));
     }
 
-    /** The machine's clock is an hour ahead in every other second. Most nodes have the right time. */
-    private record JumpingClock(Clock right) implements Clock {
+    /**
+     * The machine's clock is an hour ahead in every other second. Most nodes have the right time, which a process learns at
+     * {@code comparedMs}.
+     */
+    private record JumpingClock(Clock right, long comparedMs) implements Clock {
+        @Override
+        public boolean isAgreed() {
+            return right.monotonicMs() >= comparedMs;
+        }
+
         @Override
         public long wallMs() {
             return right.wallMs() + (right.wallMs() / 1_000 % 2) * 3_600_000;
@@ -123,7 +133,7 @@ public final class ScheduledRecords implements Workload {
 
         @Override
         public long agreedMs() {
-            return right.wallMs();
+            return isAgreed() ? right.wallMs() : wallMs();
         }
 
         @Override

@@ -15,6 +15,11 @@ public interface Clock {
         return wallMs();
     }
 
+    /** Returns false while {@link #agreedMs} is only the machine's time, since no comparison with other nodes was made. */
+    default boolean isAgreed() {
+        return true;
+    }
+
     /** Nanoseconds since some fixed moment; never goes back. For measuring how long something took. */
     long monotonicNanos();
 

@@ -162,7 +162,8 @@ final class FaultsMain implements Callable<Integer> {
             results.add(
                     run(new RunOptions(each, platform(), layout(),
                             Duration.ofMillis((long) (minutes * 60_000)),
-                            kinds(), workloads(), hasRegistry, hasOrderedQueue, isSaturated(), hasSchedules, chosenSeed,
+                            kinds(), workloads(), hasRegistry, hasOrderedQueue, isSaturated(), hasSchedules,
+                            chosenSeed,
                             shards, Map.of())));
         PhaseReport.STDERR.begin("writing the report");
         System.out.println("Report: " + RunResult.report(results));

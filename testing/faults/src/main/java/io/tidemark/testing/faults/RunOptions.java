@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  */
 record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout, Duration duration,
         List<FaultKind> faults,
-        List<FaultWorkload> workloads, boolean hasRegistry, boolean hasOrderedQueue, boolean isSaturated, boolean hasSchedules,
+        List<FaultWorkload> workloads, boolean hasRegistry, boolean hasOrderedQueue, boolean isSaturated,
+        boolean hasSchedules,
         long seed,
         @Nullable Integer shards,
         Map<Equipment, String> missing) {

@@ -25,7 +25,8 @@ class RacksIT {
         RunOptions options = new RunOptions(NodeSoftware.BUILT, FaultCluster.assumePlatform(),
                 ClusterLayout.RACKS, DURATION, RunOptions.usualFaults(ClusterLayout.RACKS), WORKLOADS, false,
                 false,
-                false, false, Long.getLong("seed", System.nanoTime()), Integer.getInteger("shards"), Map.of());
+                false, false, Long.getLong("seed", System.nanoTime()), Integer.getInteger("shards"),
+                Map.of());
 
         try (FaultRun run = FaultRun.create(options, options.equipment(), FaultCluster.RUNS)) {
             System.out.println("Repeat it with: " + run.options().command());

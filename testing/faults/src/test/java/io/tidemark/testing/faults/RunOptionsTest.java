@@ -19,7 +19,7 @@ class RunOptionsTest {
 
     private final RunOptions withoutClocks = new RunOptions(NodeSoftware.BUILT, Platform.CONTAINERS, THREE,
             Duration.ofMinutes(1),
-            RunOptions.usualFaults(THREE), List.of(FaultWorkload.TIERED), false, false, false, 7, null,
+            RunOptions.usualFaults(THREE), List.of(FaultWorkload.TIERED), false, false, false, false, 7, null,
             Map.of(Equipment.CLOCKS, "needs faketime"));
 
     @Test
@@ -79,19 +79,19 @@ class RunOptionsTest {
     private static RunOptions inRacks(Platform platform) {
         return new RunOptions(NodeSoftware.BUILT, platform, ClusterLayout.RACKS, Duration.ofMinutes(1),
                 RunOptions.usualFaults(ClusterLayout.RACKS), List.of(FaultWorkload.PLAIN), false, false,
-                false, 7,
+                false, false, 7,
                 null, Map.of());
     }
 
     private static RunOptions withShards(long seed, @Nullable Integer shards) {
         return new RunOptions(NodeSoftware.BUILT, Platform.CONTAINERS, THREE, Duration.ofMinutes(1),
                 List.of(),
-                List.of(), false, false, false, seed, shards, Map.of());
+                List.of(), false, false, false, false, seed, shards, Map.of());
     }
 
     private static List<String> leftOutOn(Platform platform) {
         return new RunOptions(NodeSoftware.BUILT, platform, THREE, Duration.ofMinutes(1),
                 List.of(FaultKind.values()),
-                List.of(FaultWorkload.values()), false, false, false, 7, null, Map.of()).leftOut();
+                List.of(FaultWorkload.values()), false, false, false, false, 7, null, Map.of()).leftOut();
     }
 }

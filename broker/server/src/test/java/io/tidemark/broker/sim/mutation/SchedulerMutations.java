@@ -11,6 +11,8 @@ final class SchedulerMutations {
     static final List<Mutation> ALL = List.of(
             of("trusts its machine's clock", 0, "DeliveryLane", "clock.agreedMs(), limit",
                     "clock.wallMs(), limit"),
+            of("trusts a clock that it has not compared", 0, "PartitionScheduler",
+                    "context.clock().isAgreed()", "true"),
             of("delivers before it has replayed its claims", 4, "DeliveryRound",
                     "whenReplayed(claimEndOffset,", "whenReplayed(0,"),
             of("delivers what was cancelled before its claim", 0, "DeliveryRound",

@@ -77,7 +77,7 @@ public final class HttpListener {
         BrowserGuard browsers = new BrowserGuard(node.config(), endpoint, isLoopback);
         try {
             server.serve(new Applications(guarded, pages.apply(guarded),
-                    new RecordAdmission(records, guarded, browsers), authorization,
+                    new RecordCallAdmission(records, guarded, browsers), authorization,
                     new HttpSecurity(node, endpoint, loop, logins),
                     browsers));
         } catch (IOException e) {
@@ -92,7 +92,7 @@ public final class HttpListener {
 
     /** Passes the requests of clients that may send them to the application, the pages or the records. */
     private record Applications(HttpApplication application, Optional<BrowserApplication> pages,
-            RecordAdmission forRecords, Authorization authorization, HttpSecurity security,
+            RecordCallAdmission forRecords, Authorization authorization, HttpSecurity security,
             BrowserGuard browsers)
             implements
                 HttpConnection.Service {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the listener does for records, on real sockets. After each test, all connections and bytes must be released. */
 @Timeout(60)
-class RecordAdmissionTest {
+class RecordCallAdmissionTest {
     private static final int BUDGET_BYTES = 1 << 20;
     private static final String LATER = "GET /records/later HTTP/1.1\n\n";
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Admits the requests for records, and answers the questions of browsers about them (CORS). Used on the event loop. */
-record RecordAdmission(RecordApplication records, HttpApplication registry, BrowserGuard browsers) {
+record RecordCallAdmission(RecordApplication records, HttpApplication registry, BrowserGuard browsers) {
     private static final Map<String, String> PREFLIGHT = Map.of("Access-Control-Allow-Methods", "GET, POST",
             "Access-Control-Allow-Headers", "Authorization, Cache-Control, Content-Type, Last-Event-ID",
             "Access-Control-Max-Age", "600");

@@ -1,5 +1,6 @@
 package io.tidemark.broker.scheduler;
 
+import java.util.Optional;
 import io.tidemark.broker.scheduler.HeldTargets.DeliveryTarget;
 import io.tidemark.broker.scheduler.ScheduleLookup.AbsentRecord;
 import io.tidemark.broker.scheduler.ScheduleLookup.FoundRecord;
@@ -27,23 +28,26 @@ final class DeliveryPlan {
     /** @param claim the tombstone that ends the schedule */
     record PlannedRecord(PendingSchedule schedule, SimpleRecord claim, SimpleRecord delivery) {}
 
-    private final SchedulerParts parts;
+    private final TopicIdPartition source;
+    private final ScheduleIndex index;
+    private final HeldTargets held;
     private final boolean isRetry;
     private final TargetTopics targets;
     private final long nowMs;
     private final Map<TopicIdPartition, List<PlannedRecord>> batches = new LinkedHashMap<>();
     private final Map<TopicIdPartition, Integer> usedBytes = new HashMap<>();
-    private int claimRoomBytes;
+    private int claimBytes;
     private int handled;
 
     /** @param isRetry whether the schedules were held, and so need not wait behind those that are */
-    DeliveryPlan(SchedulerParts parts, boolean isRetry) {
-        this.parts = parts;
+    DeliveryPlan(TopicIdPartition source, ScheduleIndex index, HeldTargets held, TargetTopics targets, long nowMs,
+            boolean isRetry) {
+        this.source = source;
+        this.index = index;
+        this.held = held;
+        this.targets = targets;
+        this.nowMs = nowMs;
         this.isRetry = isRetry;
-        targets = new TargetTopics(parts.context().images());
-        nowMs = parts.context().clock().agreedMs();
-        claimRoomBytes = parts.shard().replica().log().config().acceptance().maxMessageBytes()
-                - RecordBatch.HEADER_BYTES;
     }
 
     /** Adds schedules, the earliest first, as far as their records were read and there is room. */
@@ -62,45 +66,49 @@ final class DeliveryPlan {
                 case FoundRecord<ScheduleRecord> found -> {
                     return add(pending, Schedule.of(found.content()));
                 }
-                case AbsentRecord<ScheduleRecord> _ -> parts.index().remove(pending);
+                case AbsentRecord<ScheduleRecord> _ -> index.remove(pending);
                 case UnreadableRecord<ScheduleRecord>(String why) ->
-                    parts.held().holdAsRefused(DeliveryTarget.UNKNOWN, pending,
+                    held.holdAsRefused(DeliveryTarget.UNKNOWN, pending,
                             "Failed to read a schedule: " + why + ".");
             }
         } catch (Schedule.MalformedSchedule e) {
-            parts.held().holdAsRefused(DeliveryTarget.UNKNOWN, pending,
+            held.holdAsRefused(DeliveryTarget.UNKNOWN, pending,
                     "The record at offset " + pending.offset + " is no valid schedule. " + e.why());
         }
         return true;
     }
 
     private boolean add(PendingSchedule pending, Schedule schedule) {
+        TargetTopic own = targets.find(source.topic());
+        if (own == null)
+            return false;
         String prohibition = targets.prohibition(schedule.topic());
         if (prohibition != null) {
-            parts.held().holdForOutage(new DeliveryTarget(schedule.topic(), -1), pending, prohibition);
+            held.holdForOutage(new DeliveryTarget(schedule.topic(), -1), pending, prohibition);
             return true;
         }
         TargetTopic topic = Objects.requireNonNull(targets.find(schedule.topic()));
-        SimpleRecord delivery = schedule.toDelivery(parts.id().topic(), nowMs);
+        SimpleRecord delivery = schedule.toDelivery(source.topic(), nowMs);
         DeliveryTarget target = new DeliveryTarget(schedule.topic(),
                 schedule.partitionIn(topic.partitions()));
-        String objection = topic.objection(schedule, delivery);
+        SimpleRecord claim = schedule.toClaim(nowMs);
+        String objection = Optional.ofNullable(own.objectionToClaim(claim)).orElse(topic.objection(schedule, delivery));
         String outage = objection == null ? targets.outage(topic, target.partition()) : null;
         if (objection != null)
-            parts.held().holdAsRefused(target, pending, objection);
+            held.holdAsRefused(target, pending, objection);
         else if (outage != null)
-            parts.held().holdForOutage(target, pending, outage);
-        else if (isRetry || !parts.held().holdBehindOthers(target, pending))
-            return add(topic, new TopicIdPartition(topic.topic().id(), target.partition(), target.topic()),
-                    new PlannedRecord(pending, new SimpleRecord(nowMs, schedule.record().key(), null),
+            held.holdForOutage(target, pending, outage);
+        else if (isRetry || !held.holdBehindOthers(target, pending))
+            return add(own, topic, new TopicIdPartition(topic.topic().id(), target.partition(), target.topic()),
+                    new PlannedRecord(pending, claim,
                             delivery));
         return true;
     }
 
-    private boolean add(TargetTopic topic, TopicIdPartition target, PlannedRecord record) {
+    private boolean add(TargetTopic own, TargetTopic topic, TopicIdPartition target, PlannedRecord record) {
         int used = usedBytes.getOrDefault(target, 0) + Schedule.sizeOf(record.delivery());
-        claimRoomBytes -= Schedule.sizeOf(record.claim());
-        boolean isFull = used > topic.roomBytes() || claimRoomBytes < 0
+        claimBytes +=  Schedule.sizeOf(record.claim());
+        boolean isFull = used > topic.roomBytes() || claimBytes > own.roomBytes()
                 || (batches.size() == MAX_TARGETS && !batches.containsKey(target));
         if (isFull && !batches.isEmpty())
             return false;

@@ -1,5 +1,7 @@
 package io.tidemark.broker.scheduler;
 
+import java.util.stream.IntStream;
+import java.util.Comparator;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.coordinator.AwaitedResponse;
 import io.tidemark.broker.scheduler.DeliveryPlan.PlannedRecord;
@@ -42,6 +44,7 @@ final class DeliveryRound {
     /** The errors that the transaction causes, and not the target. */
     private static final Set<Errors> TRANSACTION_ERRORS = Set.of(Errors.INVALID_PRODUCER_EPOCH,
             Errors.INVALID_PRODUCER_ID_MAPPING, Errors.TRANSACTION_ABORTABLE);
+private static final Set<Errors> SIZE_ERRORS = Set.of(Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE);
 
     /** How a round has ended. After the last two, its transaction may still be open. */
     sealed interface RoundEnd {}
@@ -77,7 +80,7 @@ final class DeliveryRound {
     }
 
     private void claim(Map<Long, LookupResult<ScheduleRecord>> records) {
-        DeliveryPlan plan = new DeliveryPlan(parts, isRetry);
+        DeliveryPlan plan = new DeliveryPlan(parts.id(), parts.index(), parts.held(), new TargetTopics(parts.context().images()), parts.context().clock().agreedMs(), isRetry);
         plan.addAll(schedules, records);
         List<SimpleRecord> claims = planned(plan).map(PlannedRecord::claim).toList();
         if (claims.isEmpty()) {
@@ -151,15 +154,24 @@ final class DeliveryRound {
     private void hold(TopicIdPartition to, List<PlannedRecord> batch, WriteOutcome written) {
         DeliveryTarget target = new DeliveryTarget(to.topic(), to.partition());
         String failure = "Failed to write to " + to.topicPartition() + ": ";
-        for (int i = 0; i < batch.size(); i++) {
+        Map<Integer, String> refusals = refusals(batch, written);
+for (int i = 0; i < batch.size(); i++) {
             PendingSchedule schedule = batch.get(i).schedule();
             if (!schedule.isPending())
                 continue;
-            if (written.refusals().isEmpty())
+            if (refusals.isEmpty())
                 parts.held().holdForOutage(target, schedule, failure + written.why());
-            else if (written.refusals().containsKey(i))
-                parts.held().holdAsRefused(target, schedule, failure + written.refusals().get(i));
+            else if (refusals.containsKey(i))
+                parts.held().holdAsRefused(target, schedule, failure + refusals.get(i));
         }
+    }
+
+    /** A target names no record if the batch is too large, as it can be after the target has compressed it. */
+    private static Map<Integer, String> refusals(List<PlannedRecord> batch, WriteOutcome written) {
+        if (!written.refusals().isEmpty() || !SIZE_ERRORS.contains(written.error()))
+            return written.refusals();
+        return Map.of(IntStream.range(0, batch.size()).boxed()
+                .max(Comparator.comparingInt(each -> Schedule.sizeOf(batch.get(each).delivery()))).orElseThrow(), written.why());
     }
 
     private void commit(DeliveryPlan plan) {

@@ -108,16 +108,16 @@ record Schedule(ScheduleRecord record, long dueMs, String topic, int partition, 
         Header epoch = own.get(EPOCH);
         Header delay = own.get(DELAY_MS);
         if (epoch != null && delay == null)
-            return new BigDecimal(text(epoch, SECONDS, "a time in seconds since 1970, not milliseconds"))
+            return new BigDecimal(text(epoch, SECONDS, "seconds since 1970, such as 1800000000, and not milliseconds"))
                     .movePointRight(3).setScale(0, RoundingMode.CEILING).longValueExact();
         if (epoch != null || delay == null)
             throw new MalformedSchedule(
-                    "A schedule needs either the header " + EPOCH + " or " + DELAY_MS + ".");
+                    "A schedule needs either the header " + EPOCH + " or " + DELAY_MS + ", and not both.");
         if (record.timestampMs() < 0 || record.timestampMs() > MAX_DUE_MS)
             throw new MalformedSchedule(
                     DELAY_MS + " counts from the record's timestamp, which is missing or invalid.");
         return record.timestampMs()
-                + Long.parseLong(text(delay, WHOLE_NUMBER, "a whole number of milliseconds"));
+                + Long.parseLong(text(delay, WHOLE_NUMBER, "a whole number of milliseconds, without a sign and of up to 14 digits"));
     }
 
     private static String topic(@Nullable Header header) throws MalformedSchedule {
@@ -180,6 +180,11 @@ record Schedule(ScheduleRecord record, long dueMs, String topic, int partition, 
         headers.add(new RecordHeader(OFFSET, Utils.utf8(Long.toString(record.offset()))));
         headers.add(new RecordHeader(TIMESTAMP, Utils.utf8(Long.toString(record.timestampMs() / 1_000))));
         return new SimpleRecord(nowMs, key, record.value(), headers.toArray(Header[]::new));
+    }
+
+    /** Returns the tombstone that ends this schedule. */
+    SimpleRecord toClaim(long nowMs) {
+        return new SimpleRecord(nowMs, record.key(), null);
     }
 
     /** Returns the most that a record takes in a batch. */

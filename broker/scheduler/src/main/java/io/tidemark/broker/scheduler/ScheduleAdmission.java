@@ -147,7 +147,8 @@ public final class ScheduleAdmission implements ScheduleValidation {
     private CompletableFuture<Optional<Invalid>> checkTargets(ScheduleBatch batch) {
         TargetTopics targets = new TargetTopics(context.images());
         Map<String, TargetRecords> validated = new LinkedHashMap<>();
-        long nowMs = context.clock().wallMs();
+        TargetTopic own = targets.find(batch.partition().topic());
+long nowMs = context.clock().wallMs();
         Optional<Invalid> refusal = batch.check((index, record) -> {
             if (record.isTombstone())
                 return null;
@@ -163,7 +164,7 @@ public final class ScheduleAdmission implements ScheduleValidation {
                 same.indexes().add(index);
                 same.records().add(delivery);
             }
-            return target.objection(schedule, delivery);
+            return Optional.ofNullable(own).map(each -> each.objectionToClaim(schedule.toClaim(nowMs))).orElse(target.objection(schedule, delivery));
         });
         CompletableFuture<Optional<Invalid>> result = CompletableFuture.completedFuture(refusal);
         for (TargetRecords each : refusal.isEmpty() ? validated.values() : List.<TargetRecords>of())

@@ -26,7 +26,14 @@ final class TargetTopics {
 
         /** Returns how many bytes of records fit into one batch. */
         int roomBytes() {
-            return log.acceptance().maxMessageBytes() - RecordBatch.HEADER_BYTES;
+            return Math.min(log.acceptance().maxMessageBytes(), log.rolling().segmentBytes()) - RecordBatch.HEADER_BYTES;
+        }
+
+        /** Returns why this topic of schedules has no room for the tombstone of one; otherwise null. */
+        @Nullable
+        String objectionToClaim(SimpleRecord claim) {
+            return Schedule.sizeOf(claim) <= roomBytes() ? null
+                    : "The key is so long that its tombstone would exceed max.message.bytes of " + topic.name() + ".";
         }
 
         /** Returns why the topic cannot have a record, as far as that is known without its schema; otherwise null. */
@@ -37,7 +44,7 @@ final class TargetTopics {
             if (delivery.key() == null && log.acceptance().records().keysNeeded())
                 return "The target " + topic.name() + " is compacted, and needs a key.";
             return Schedule.sizeOf(delivery) <= roomBytes() ? null
-                    : "Without compression, the record is larger than max.message.bytes of the target "
+                    : "Without compression, the record is larger than max.message.bytes or segment.bytes of the target "
                             + topic.name()
                             + ".";
         }

@@ -115,6 +115,22 @@ class ScheduleAdmissionTest {
     }
 
     @Test
+    void scheduleIsRefusedIfNoSegmentOfItsTargetHasRoomForIt() throws Exception {
+        broker.topic("narrow", 1, Map.of("segment.bytes", "1048576", "max.message.bytes", "9000000"));
+        assertRefused(Errors.INVALID_RECORD, "segment.bytes", to("narrow", "a", 2 << 20, ""));
+    }
+
+    @Test
+    void scheduleIsRefusedIfItsTombstoneWouldBe() throws Exception {
+        Uuid narrow = broker.topic("narrow", 1,
+                Map.of("scheduler.enable", "true", "cleanup.policy", "compact", "max.message.bytes", "600"));
+
+        assertThat(TestRequests.write(broker, TestRequests.BY_ID_VERSION, "narrow", narrow, 0,
+                MemoryRecords.withRecords(Compression.gzip().build(), to("orders", "k".repeat(900), 1, "scheduler-target-key=a")))
+                .errorMessage()).contains("tombstone");
+    }
+
+    @Test
     void refusalNamesTheRecordsAtFault() throws Exception {
         assertThat(write(to("orders", "a"), tombstone("b", "scheduler-delay-ms=1"), tombstone("c", "trace=1"))
                 .recordErrors()).singleElement().satisfies(each -> {

@@ -35,7 +35,7 @@ class ScheduleTest {
             scheduler-delay-ms=10m                                 | whole number
             scheduler-delay-ms=99999999999999999999                | whole number
             other=1                                                | either
-            scheduler-epoch=1 scheduler-delay-ms=1                 | either
+            scheduler-epoch=1 scheduler-delay-ms=1                 | not both
             scheduler-epoch=1 scheduler-epoch=2                    | more than once
             scheduler-delay=1                                      | unknown
             scheduler-epoch=1 scheduler-target-partition=-1        | number of a partition

@@ -1,19 +1,18 @@
 package io.tidemark.broker.scheduler;
 
-import java.util.Optional;
 import io.tidemark.broker.scheduler.HeldTargets.DeliveryTarget;
 import io.tidemark.broker.scheduler.ScheduleLookup.AbsentRecord;
 import io.tidemark.broker.scheduler.ScheduleLookup.FoundRecord;
 import io.tidemark.broker.scheduler.ScheduleLookup.LookupResult;
 import io.tidemark.broker.scheduler.ScheduleLookup.UnreadableRecord;
 import io.tidemark.broker.scheduler.TargetTopics.TargetTopic;
-import io.tidemark.replication.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
@@ -40,7 +39,8 @@ final class DeliveryPlan {
     private int handled;
 
     /** @param isRetry whether the schedules were held, and so need not wait behind those that are */
-    DeliveryPlan(TopicIdPartition source, ScheduleIndex index, HeldTargets held, TargetTopics targets, long nowMs,
+    DeliveryPlan(TopicIdPartition source, ScheduleIndex index, HeldTargets held, TargetTopics targets,
+            long nowMs,
             boolean isRetry) {
         this.source = source;
         this.index = index;
@@ -92,14 +92,16 @@ final class DeliveryPlan {
         DeliveryTarget target = new DeliveryTarget(schedule.topic(),
                 schedule.partitionIn(topic.partitions()));
         SimpleRecord claim = schedule.toClaim(nowMs);
-        String objection = Optional.ofNullable(own.objectionToClaim(claim)).orElse(topic.objection(schedule, delivery));
+        String objection = Optional.ofNullable(own.objectionToClaim(claim))
+                .orElse(topic.objection(schedule, delivery));
         String outage = objection == null ? targets.outage(topic, target.partition()) : null;
         if (objection != null)
             held.holdAsRefused(target, pending, objection);
         else if (outage != null)
             held.holdForOutage(target, pending, outage);
         else if (isRetry || !held.holdBehindOthers(target, pending))
-            return add(own, topic, new TopicIdPartition(topic.topic().id(), target.partition(), target.topic()),
+            return add(own, topic,
+                    new TopicIdPartition(topic.topic().id(), target.partition(), target.topic()),
                     new PlannedRecord(pending, claim,
                             delivery));
         return true;
@@ -107,7 +109,7 @@ final class DeliveryPlan {
 
     private boolean add(TargetTopic own, TargetTopic topic, TopicIdPartition target, PlannedRecord record) {
         int used = usedBytes.getOrDefault(target, 0) + Schedule.sizeOf(record.delivery());
-        claimBytes +=  Schedule.sizeOf(record.claim());
+        claimBytes += Schedule.sizeOf(record.claim());
         boolean isFull = used > topic.roomBytes() || claimBytes > own.roomBytes()
                 || (batches.size() == MAX_TARGETS && !batches.containsKey(target));
         if (isFull && !batches.isEmpty())

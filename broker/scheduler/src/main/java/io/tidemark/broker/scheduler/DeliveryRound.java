@@ -1,7 +1,5 @@
 package io.tidemark.broker.scheduler;
 
-import java.util.stream.IntStream;
-import java.util.Comparator;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.coordinator.AwaitedResponse;
 import io.tidemark.broker.scheduler.DeliveryPlan.PlannedRecord;
@@ -9,11 +7,13 @@ import io.tidemark.broker.scheduler.HeldTargets.DeliveryTarget;
 import io.tidemark.broker.scheduler.LaneProducer.WriteOutcome;
 import io.tidemark.broker.scheduler.ScheduleIndex.ClaimOutcome;
 import io.tidemark.broker.scheduler.ScheduleLookup.LookupResult;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -44,7 +44,8 @@ final class DeliveryRound {
     /** The errors that the transaction causes, and not the target. */
     private static final Set<Errors> TRANSACTION_ERRORS = Set.of(Errors.INVALID_PRODUCER_EPOCH,
             Errors.INVALID_PRODUCER_ID_MAPPING, Errors.TRANSACTION_ABORTABLE);
-private static final Set<Errors> SIZE_ERRORS = Set.of(Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE);
+    private static final Set<Errors> SIZE_ERRORS = Set.of(Errors.MESSAGE_TOO_LARGE,
+            Errors.RECORD_LIST_TOO_LARGE);
 
     /** How a round has ended. After the last two, its transaction may still be open. */
     sealed interface RoundEnd {}
@@ -80,7 +81,8 @@ private static final Set<Errors> SIZE_ERRORS = Set.of(Errors.MESSAGE_TOO_LARGE, 
     }
 
     private void claim(Map<Long, LookupResult<ScheduleRecord>> records) {
-        DeliveryPlan plan = new DeliveryPlan(parts.id(), parts.index(), parts.held(), new TargetTopics(parts.context().images()), parts.context().clock().agreedMs(), isRetry);
+        DeliveryPlan plan = new DeliveryPlan(parts.id(), parts.index(), parts.held(),
+                new TargetTopics(parts.context().images()), parts.context().clock().agreedMs(), isRetry);
         plan.addAll(schedules, records);
         List<SimpleRecord> claims = planned(plan).map(PlannedRecord::claim).toList();
         if (claims.isEmpty()) {
@@ -155,7 +157,7 @@ private static final Set<Errors> SIZE_ERRORS = Set.of(Errors.MESSAGE_TOO_LARGE, 
         DeliveryTarget target = new DeliveryTarget(to.topic(), to.partition());
         String failure = "Failed to write to " + to.topicPartition() + ": ";
         Map<Integer, String> refusals = refusals(batch, written);
-for (int i = 0; i < batch.size(); i++) {
+        for (int i = 0; i < batch.size(); i++) {
             PendingSchedule schedule = batch.get(i).schedule();
             if (!schedule.isPending())
                 continue;
@@ -171,7 +173,8 @@ for (int i = 0; i < batch.size(); i++) {
         if (!written.refusals().isEmpty() || !SIZE_ERRORS.contains(written.error()))
             return written.refusals();
         return Map.of(IntStream.range(0, batch.size()).boxed()
-                .max(Comparator.comparingInt(each -> Schedule.sizeOf(batch.get(each).delivery()))).orElseThrow(), written.why());
+                .max(Comparator.comparingInt(each -> Schedule.sizeOf(batch.get(each).delivery())))
+                .orElseThrow(), written.why());
     }
 
     private void commit(DeliveryPlan plan) {

@@ -108,7 +108,8 @@ record Schedule(ScheduleRecord record, long dueMs, String topic, int partition, 
         Header epoch = own.get(EPOCH);
         Header delay = own.get(DELAY_MS);
         if (epoch != null && delay == null)
-            return new BigDecimal(text(epoch, SECONDS, "seconds since 1970, such as 1800000000, and not milliseconds"))
+            return new BigDecimal(
+                    text(epoch, SECONDS, "seconds since 1970, such as 1800000000, and not milliseconds"))
                     .movePointRight(3).setScale(0, RoundingMode.CEILING).longValueExact();
         if (epoch != null || delay == null)
             throw new MalformedSchedule(
@@ -117,7 +118,8 @@ record Schedule(ScheduleRecord record, long dueMs, String topic, int partition, 
             throw new MalformedSchedule(
                     DELAY_MS + " counts from the record's timestamp, which is missing or invalid.");
         return record.timestampMs()
-                + Long.parseLong(text(delay, WHOLE_NUMBER, "a whole number of milliseconds, without a sign and of up to 14 digits"));
+                + Long.parseLong(text(delay, WHOLE_NUMBER,
+                        "a whole number of milliseconds, without a sign and of up to 14 digits"));
     }
 
     private static String topic(@Nullable Header header) throws MalformedSchedule {

@@ -148,7 +148,7 @@ public final class ScheduleAdmission implements ScheduleValidation {
         TargetTopics targets = new TargetTopics(context.images());
         Map<String, TargetRecords> validated = new LinkedHashMap<>();
         TargetTopic own = targets.find(batch.partition().topic());
-long nowMs = context.clock().wallMs();
+        long nowMs = context.clock().wallMs();
         Optional<Invalid> refusal = batch.check((index, record) -> {
             if (record.isTombstone())
                 return null;
@@ -164,7 +164,8 @@ long nowMs = context.clock().wallMs();
                 same.indexes().add(index);
                 same.records().add(delivery);
             }
-            return Optional.ofNullable(own).map(each -> each.objectionToClaim(schedule.toClaim(nowMs))).orElse(target.objection(schedule, delivery));
+            return Optional.ofNullable(own).map(each -> each.objectionToClaim(schedule.toClaim(nowMs)))
+                    .orElse(target.objection(schedule, delivery));
         });
         CompletableFuture<Optional<Invalid>> result = CompletableFuture.completedFuture(refusal);
         for (TargetRecords each : refusal.isEmpty() ? validated.values() : List.<TargetRecords>of())

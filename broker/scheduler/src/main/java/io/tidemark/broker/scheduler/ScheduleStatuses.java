@@ -147,7 +147,8 @@ final class ScheduleStatuses {
                 if (each.isPending() && records.get(each.offset) instanceof FoundRecord<ListedSchedule> found)
                     listing.addSchedules(found.content().toBuilder().setDueMs(each.dueMs)
                             .setHeldBecause(
-                                    parts.index().isLocked(each) ? "It is being delivered, or an open transaction has written its key."
+                                    parts.index().isLocked(each)
+                                            ? "It is being delivered, or an open transaction has written its key."
                                             : reasons.getOrDefault(each.queue, "")));
             }
             callback.accept(listing.build());

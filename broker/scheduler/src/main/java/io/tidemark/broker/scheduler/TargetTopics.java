@@ -26,14 +26,16 @@ final class TargetTopics {
 
         /** Returns how many bytes of records fit into one batch. */
         int roomBytes() {
-            return Math.min(log.acceptance().maxMessageBytes(), log.rolling().segmentBytes()) - RecordBatch.HEADER_BYTES;
+            return Math.min(log.acceptance().maxMessageBytes(), log.rolling().segmentBytes())
+                    - RecordBatch.HEADER_BYTES;
         }
 
         /** Returns why this topic of schedules has no room for the tombstone of one; otherwise null. */
         @Nullable
         String objectionToClaim(SimpleRecord claim) {
             return Schedule.sizeOf(claim) <= roomBytes() ? null
-                    : "The key is so long that its tombstone would exceed max.message.bytes of " + topic.name() + ".";
+                    : "The key is so long that its tombstone would exceed max.message.bytes of "
+                            + topic.name() + ".";
         }
 
         /** Returns why the topic cannot have a record, as far as that is known without its schema; otherwise null. */

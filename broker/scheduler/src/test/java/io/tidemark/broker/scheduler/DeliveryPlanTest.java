@@ -1,26 +1,26 @@
 package io.tidemark.broker.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import io.tidemark.broker.service.BrokerContext;
-import java.nio.ByteBuffer;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.tidemark.broker.scheduler.ScheduleLookup.FoundRecord;
-import java.util.HashMap;
-import io.tidemark.broker.scheduler.LogChange.KeyWritten;
-import java.util.List;
-import io.tidemark.broker.scheduler.ScheduleLookup.LookupResult;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.Set;
-import io.tidemark.common.system.SystemClock;
-import org.junit.jupiter.api.io.TempDir;
+
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.scheduler.LogChange.KeyWritten;
+import io.tidemark.broker.scheduler.ScheduleLookup.FoundRecord;
+import io.tidemark.broker.scheduler.ScheduleLookup.LookupResult;
+import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.system.SystemClock;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.utils.Utils;
-
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans rounds on a broker whose limits have shrunk since it accepted the schedules. */
 class DeliveryPlanTest {
@@ -36,7 +36,8 @@ class DeliveryPlanTest {
             contexts.add(context);
             return List.of();
         });
-        timers = new TopicIdPartition(broker.topic("timers", 1, Map.of("max.message.bytes", "500")), 0, "timers");
+        timers = new TopicIdPartition(broker.topic("timers", 1, Map.of("max.message.bytes", "500")), 0,
+                "timers");
         broker.topic("orders", 1, Map.of("segment.bytes", "1048576", "max.message.bytes", "9000000"));
         held = new HeldTargets(timers, SystemClock.INSTANCE);
     }
@@ -48,18 +49,22 @@ class DeliveryPlanTest {
 
     private void schedule(String key, int valueBytes) {
         long offset = records.size();
-        ScheduleRecord record = new ScheduleRecord(offset, 0, ByteBuffer.wrap(Utils.utf8(key)), ByteBuffer.allocate(valueBytes),
-                List.of(Schedules.headers("scheduler-epoch=0 scheduler-target-topic=orders")), valueBytes, false);
+        ScheduleRecord record = new ScheduleRecord(offset, 0, ByteBuffer.wrap(Utils.utf8(key)),
+                ByteBuffer.allocate(valueBytes),
+                List.of(Schedules.headers("scheduler-epoch=0 scheduler-target-topic=orders")), valueBytes,
+                false);
         records.put(offset, new FoundRecord<>(offset, record, valueBytes));
         index.apply(new KeyWritten(ScheduleId.of(record.key()), offset, 0, LogChange.NO_TRANSACTION));
     }
 
     @ParameterizedTest
     @CsvSource({"900, 1, tombstone", "1, 2000000, segment.bytes"})
-    void scheduleThatCanNeverBeWrittenIsHeldAndTheNextOneIsPlanned(int keyBytes, int valueBytes, String cause) {
+    void scheduleThatCanNeverBeWrittenIsHeldAndTheNextOneIsPlanned(int keyBytes, int valueBytes,
+            String cause) {
         schedule("k".repeat(keyBytes), valueBytes);
         schedule("small", 1);
-        DeliveryPlan plan = new DeliveryPlan(timers, index, held, new TargetTopics(contexts.getFirst().images()), 0, true);
+        DeliveryPlan plan = new DeliveryPlan(timers, index, held,
+                new TargetTopics(contexts.getFirst().images()), 0, true);
 
         plan.addAll(index.take(index.waiting(), 0, 2, Set.of()), records);
 

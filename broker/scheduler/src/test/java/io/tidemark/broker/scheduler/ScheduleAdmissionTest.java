@@ -126,7 +126,8 @@ class ScheduleAdmissionTest {
                 Map.of("scheduler.enable", "true", "cleanup.policy", "compact", "max.message.bytes", "600"));
 
         assertThat(TestRequests.write(broker, TestRequests.BY_ID_VERSION, "narrow", narrow, 0,
-                MemoryRecords.withRecords(Compression.gzip().build(), to("orders", "k".repeat(900), 1, "scheduler-target-key=a")))
+                MemoryRecords.withRecords(Compression.gzip().build(),
+                        to("orders", "k".repeat(900), 1, "scheduler-target-key=a")))
                 .errorMessage()).contains("tombstone");
     }
 

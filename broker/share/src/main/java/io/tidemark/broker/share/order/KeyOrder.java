@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.LongUnaryOperator;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -156,12 +157,12 @@ public final class KeyOrder {
         return offset == null ? OptionalLong.empty() : OptionalLong.of(offset);
     }
 
-    /** Returns the key with the most waiting records, and the one that has waited longest if that is another. */
+    /** Returns the keys with the most waiting records, with the most entries, and with the longest wait; each once. */
     public List<BlockedKey> mostBlocked() {
         List<KeyQueue> blocked = byFirst.stream().filter(each -> each.waitingRecords > 0).toList();
-        return Stream
-                .concat(blocked.stream().max(Comparator.comparingLong(each -> each.waitingRecords)).stream(),
-                        blocked.stream().min(Comparator.comparingLong(each -> each.firstSinceMs)).stream())
+        return Stream.<ToLongFunction<KeyQueue>>of(each -> each.waitingRecords,
+                each -> each.waiting == null ? 0 : each.waiting.size(), each -> -each.firstSinceMs)
+                .flatMap(measure -> blocked.stream().max(Comparator.comparingLong(measure)).stream())
                 .distinct()
                 .map(each -> new BlockedKey(each.name, each.first, each.firstSinceMs, each.waitingRecords))
                 .toList();

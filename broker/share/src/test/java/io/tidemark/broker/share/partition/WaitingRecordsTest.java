@@ -230,6 +230,19 @@ class WaitingRecordsTest implements ShareGroupRules {
     }
 
     @Test
+    void theKeyThatUsesUpTheLimitIsNamedAlthoughABurstHasMoreRecords() {
+        append(30_000, _ -> "burst");
+        append(20_000, offset -> offset % 2 == 0 ? "a" : "b");
+        elect();
+        for (int i = 0; i < 3; i++) take();
+
+        assertThat(summary().backlog().isFull()).isTrue();
+        assertThat(summary().blockedKeys().stream()
+                .map(each -> Objects.requireNonNull(each.key().name()).prefix().toStringUtf8()))
+                .contains("burst").containsAnyOf("a", "b");
+    }
+
+    @Test
     void aStuckKeyStopsOthersOnlyAtTheLimitAndIsNamed() {
         append(6 * RecordAdmission.MAX_ENTRIES, offset -> offset % 2 == 0 ? "stuck" : "key-" + offset);
         elect();

@@ -48,12 +48,12 @@ final class WaitingRecordFindings {
         return Stream.of(new HealthFinding("lookAheadFull", Severity.DEGRADED, subject(), null,
                 "Group " + group.groupId() + " gets no new records of " + names.counted("partition")
                         + " until earlier ones are decided.",
-                "Of those, %s wait for an earlier record of their key and %s for a retry, and the leader keeps no more."
+                "%s records wait for an earlier record of their key and %s for a retry, and the leader tracks no more."
                         .formatted(ConsoleText.number(blocked), ConsoleText.number(backingOff)),
                 (blocked >= backingOff
                         ? "Fix or reject the records that block their keys, or spread a hot key."
-                        : "Fix the cause of the retries, or raise share.partition.max.backoff.records of the group.")
-                        + " The limit is lower on a broker that is short of memory.budget.sessions.bytes.")
+                        : "Fix the cause of the retries. If as many wait as share.partition.max.backoff.records allows, raise that.")
+                        + " A larger memory.budget.sessions.bytes raises the limit of a broker with a small heap.")
                 .affecting(names));
     }
 

@@ -36,8 +36,9 @@ final class SchedulerRules {
             return Optional.of("An internal topic or a dead-letter topic cannot have scheduler.enable.");
         if (topic.source(CLEANUP_POLICY) != ConfigSource.TOPIC_CONFIG
                 || !topic.get(CLEANUP_POLICY).equals(List.of("compact")))
-            return Optional.of("A topic with scheduler.enable must be created with cleanup.policy=compact, and keep it:"
-                    + " retention would delete pending schedules.");
+            return Optional.of(
+                    "A topic with scheduler.enable must be created with cleanup.policy=compact, and keep it:"
+                            + " retention would delete pending schedules.");
         if (topic.get(REMOTE_STORAGE_ENABLE))
             return Optional.of("A topic with scheduler.enable cannot have remote storage:"
                     + " its leaders read it from their disks.");

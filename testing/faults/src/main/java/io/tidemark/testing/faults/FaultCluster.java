@@ -44,7 +44,7 @@ public final class FaultCluster implements AutoCloseable {
     public static FaultCluster start(List<FaultWorkload> workloads, Equipment... equipment) throws Exception {
         RunOptions options = new RunOptions(NodeSoftware.BUILT, assumePlatform(), NODES, Duration.ZERO,
                 List.of(),
-                workloads, false, false, false, false, Long.getLong("seed", System.nanoTime()),
+                workloads, Set.of(), Long.getLong("seed", System.nanoTime()),
                 Integer.getInteger("shards"),
                 Map.of());
         FaultRun run = FaultRun.create(options, Set.of(equipment), RUNS);
@@ -63,7 +63,7 @@ public final class FaultCluster implements AutoCloseable {
     public static FaultCluster createInNamespaces(List<FaultWorkload> workloads, long seed) throws Exception {
         return new FaultCluster(FaultRun.create(
                 new RunOptions(NodeSoftware.BUILT, Platform.NAMESPACES, NODES, Duration.ZERO, List.of(),
-                        workloads, false, false, false, false, seed, Integer.getInteger("shards"), Map.of()),
+                        workloads, Set.of(), seed, Integer.getInteger("shards"), Map.of()),
                 Set.of(Equipment.PACKET_FILTER), RUNS));
     }
 

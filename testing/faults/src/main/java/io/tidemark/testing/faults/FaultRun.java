@@ -135,16 +135,16 @@ final class FaultRun implements AutoCloseable {
         if (!idle.isEmpty())
             throw new IOException("The workloads " + idle + " have neither written nor read a record; see "
                     + directory.file("clients.txt"));
-        if (options.hasSchedules()) {
+        if (options.has(ExtraWorkload.SCHEDULES)) {
             schedules = new ScheduleWorkload(machines.endpoint(), options.seed(), options.duration(),
                     options.equipment().contains(Equipment.CLOCKS) ? machines.clocks() : null);
             schedules.start(STARTS_WITHIN);
         }
-        if (options.hasRegistry()) {
+        if (options.has(ExtraWorkload.REGISTRY)) {
             registry = new RegistryWorkload(machines.nodes(), machines.endpoint(), options.duration());
             registry.start(STARTS_WITHIN);
         }
-        if (options.hasOrderedQueue()) {
+        if (options.has(ExtraWorkload.ORDERED_QUEUE)) {
             orderedQueue = new OrderedQueueWorkload(machines.endpoint(), options.seed(), options.duration());
             orderedQueue.start(STARTS_WITHIN);
         }

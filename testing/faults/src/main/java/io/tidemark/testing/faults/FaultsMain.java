@@ -1,5 +1,6 @@
 package io.tidemark.testing.faults;
 
+import java.util.Set;
 import io.tidemark.testing.cluster.PhaseReport;
 import io.tidemark.testing.faults.injection.FaultKind;
 import io.tidemark.testing.faults.machine.ClusterLayout;
@@ -162,9 +163,7 @@ final class FaultsMain implements Callable<Integer> {
             results.add(
                     run(new RunOptions(each, platform(), layout(),
                             Duration.ofMillis((long) (minutes * 60_000)),
-                            kinds(), workloads(), hasRegistry, hasOrderedQueue, isSaturated(), hasSchedules,
-                            chosenSeed,
-                            shards, Map.of())));
+                            kinds(), workloads(), extras(), chosenSeed, shards, Map.of())));
         PhaseReport.STDERR.begin("writing the report");
         System.out.println("Report: " + RunResult.report(results));
         return results.getFirst().verdict().broken() == 0 ? 0 : 1;
@@ -303,6 +302,15 @@ final class FaultsMain implements Callable<Integer> {
         return Stream.concat(chosen,
                 isCombined ? Stream.of(FaultWorkload.COMBINED, FaultWorkload.MIRRORED) : Stream.empty())
                 .toList();
+    }
+
+    private Set<ExtraWorkload> extras() {
+        return Arrays.stream(ExtraWorkload.values()).filter(each -> switch (each) {
+            case REGISTRY -> hasRegistry;
+            case ORDERED_QUEUE -> hasOrderedQueue;
+            case SATURATION -> isSaturated();
+            case SCHEDULES -> hasSchedules;
+        }).collect(Collectors.toSet());
     }
 
     private boolean runsByDefault(FaultWorkload workload) {

@@ -26,18 +26,12 @@ import org.jspecify.annotations.Nullable;
  * @param duration for how long faults are injected
  * @param faults the kinds that are planned; those that are not {@link #isPossible} are left out of the rounds
  * @param workloads the workloads, each of which gets a process
- * @param hasRegistry whether clients also use the schema registry
- * @param hasOrderedQueue whether clients also use a share group that is ordered by key
- * @param isSaturated whether writers that do not wait for answers run beside the workloads
- * @param hasSchedules whether clients also write, replace and cancel scheduled records
  * @param shards the shards of each node; null to let the seed choose
  * @param missing what the machines lack, each with the reason; known once they exist
  */
 record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout, Duration duration,
         List<FaultKind> faults,
-        List<FaultWorkload> workloads, boolean hasRegistry, boolean hasOrderedQueue, boolean isSaturated,
-        boolean hasSchedules,
-        long seed,
+        List<FaultWorkload> workloads, Set<ExtraWorkload> extras, long seed,
         @Nullable Integer shards,
         Map<Equipment, String> missing) {
     private static final int SEVERAL_SHARDS = 4;
@@ -45,6 +39,7 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
     RunOptions {
         faults = List.copyOf(faults);
         workloads = List.copyOf(workloads);
+        extras = Set.copyOf(extras);
         missing = Map.copyOf(missing);
     }
 
@@ -54,6 +49,10 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
 
     Product product() {
         return software.product();
+    }
+
+    boolean has(ExtraWorkload extra) {
+        return extras.contains(extra);
     }
 
     /** Whether the run has the features of the package {@code combined}. */
@@ -66,10 +65,7 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
     }
 
     RunOptions withMissing(Map<Equipment, String> lacking) {
-        return new RunOptions(software, platform, layout, duration, faults, workloads, hasRegistry,
-                hasOrderedQueue,
-                isSaturated, hasSchedules, seed,
-                shards, lacking);
+        return new RunOptions(software, platform, layout, duration, faults, workloads, extras, seed, shards, lacking);
     }
 
     /** The shards of each node. By default each has 1 or 4, by one bit of the seed; no random number is drawn. */
@@ -132,10 +128,7 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
                 + " --workload " + String.join(",", named) + " --seed " + seed + " "
                 + platform.option()
                 + (isCombined() ? " --combined" : "")
-                + (hasRegistry ? " --registry" : "")
-                + (hasOrderedQueue ? " --ordered-queue" : "")
-                + (isSaturated ? " --load saturating" : "")
-                + (hasSchedules ? " --schedules" : "")
+                + extras.stream().sorted().map(each -> " " + each.option()).collect(Collectors.joining())
                 + (shards == null ? "" : " --shards " + shards)
                 + (product() == Product.KAFKA ? " --against kafka" : "")
                 + (software.upgradeFrom() == null ? "" : " --upgrade-from " + software.upgradeFrom())
@@ -144,12 +137,12 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
 
     /** A run without a duration has no faults either, but gets them from a test. */
     boolean isSteady() {
-        return faults.isEmpty() && !duration.isZero() && !isSaturated;
+        return faults.isEmpty() && !duration.isZero() && !has(ExtraWorkload.SATURATION);
     }
 
     /** Whether the whole run is a check of liveness under a saturating load. */
     boolean isLivenessOnly() {
-        return isSaturated && faults.isEmpty();
+        return has(ExtraWorkload.SATURATION) && faults.isEmpty();
     }
 
     private String faultsOption() {

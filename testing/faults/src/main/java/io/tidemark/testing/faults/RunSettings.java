@@ -44,9 +44,9 @@ final class RunSettings {
         boolean needsFlush = options.faults().stream().filter(options::isPossible)
                 .anyMatch(FaultKind::needsFlush);
         return SETTINGS + WORKLOAD_SETTINGS
-                + (options.hasRegistry() || options.isCombined() ? Machines.HTTP_SETTINGS : "")
+                + (options.has(ExtraWorkload.REGISTRY) || options.isCombined() ? Machines.HTTP_SETTINGS : "")
                 + (options.isSteady() ? UsageWatch.SETTINGS : "")
-                + (options.isSaturated() ? SaturatingLoad.SETTINGS : "")
+                + (options.has(ExtraWorkload.SATURATION) ? SaturatingLoad.SETTINGS : "")
                 + (needsFlush ? "log.flush.interval.messages=1\n" : "");
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.testing.faults;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.faults.machine.ClusterLayout;
@@ -38,7 +39,7 @@ class FaultsIT {
         long seed = Long.getLong("seed", System.nanoTime());
         RunOptions options = new RunOptions(NodeSoftware.BUILT, FaultCluster.assumePlatform(), NODES,
                 DURATION,
-                RunOptions.usualFaults(NODES), workloads(seed), true, false, false, seed,
+                RunOptions.usualFaults(NODES), workloads(seed), Set.of(ExtraWorkload.REGISTRY), seed,
                 Integer.getInteger("shards"),
                 Map.of());
 

@@ -1,5 +1,6 @@
 package io.tidemark.testing.faults;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.faults.machine.ClusterLayout;
@@ -23,9 +24,7 @@ class RacksIT {
     @Test
     void writesGoOnAndNoPromiseIsBrokenWhileRacksAreLost() throws Exception {
         RunOptions options = new RunOptions(NodeSoftware.BUILT, FaultCluster.assumePlatform(),
-                ClusterLayout.RACKS, DURATION, RunOptions.usualFaults(ClusterLayout.RACKS), WORKLOADS, false,
-                false,
-                false, false, Long.getLong("seed", System.nanoTime()), Integer.getInteger("shards"),
+                ClusterLayout.RACKS, DURATION, RunOptions.usualFaults(ClusterLayout.RACKS), WORKLOADS, Set.of(), Long.getLong("seed", System.nanoTime()), Integer.getInteger("shards"),
                 Map.of());
 
         try (FaultRun run = FaultRun.create(options, options.equipment(), FaultCluster.RUNS)) {

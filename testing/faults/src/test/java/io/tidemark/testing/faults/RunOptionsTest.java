@@ -1,5 +1,6 @@
 package io.tidemark.testing.faults;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.faults.injection.FaultKind;
@@ -19,17 +20,26 @@ class RunOptionsTest {
 
     private final RunOptions withoutClocks = new RunOptions(NodeSoftware.BUILT, Platform.CONTAINERS, THREE,
             Duration.ofMinutes(1),
-            RunOptions.usualFaults(THREE), List.of(FaultWorkload.TIERED), false, false, false, false, 7, null,
+            RunOptions.usualFaults(THREE), List.of(FaultWorkload.TIERED), Set.of(), 7, null,
             Map.of(Equipment.CLOCKS, "needs faketime"));
 
     @Test
     void aCheckOfLivenessDoesNotGetTheLongTimeoutsOfASteadyRun() {
         RunOptions options = new RunOptions(NodeSoftware.BUILT, Platform.NAMESPACES, THREE,
                 Duration.ofMinutes(1),
-                List.of(), List.of(FaultWorkload.PLAIN), false, false, true, false, 7, null, Map.of());
+                List.of(), List.of(FaultWorkload.PLAIN), Set.of(ExtraWorkload.SATURATION), 7, null, Map.of());
 
         assertThat(options.isSteady()).isFalse();
         assertThat(options.command()).contains(" --faults none", " --load saturating");
+    }
+
+    @Test
+    void theCommandThatRepeatsARunNamesItsExtraWorkloads() {
+        RunOptions options = new RunOptions(NodeSoftware.BUILT, Platform.NAMESPACES, THREE,
+                Duration.ofMinutes(1), List.of(FaultKind.CLOCK), List.of(FaultWorkload.PLAIN),
+                Set.of(ExtraWorkload.values()), 7, null, Map.of());
+
+        assertThat(options.command()).endsWith(" --registry --ordered-queue --load saturating --schedules");
     }
 
     @Test
@@ -78,20 +88,19 @@ class RunOptionsTest {
 
     private static RunOptions inRacks(Platform platform) {
         return new RunOptions(NodeSoftware.BUILT, platform, ClusterLayout.RACKS, Duration.ofMinutes(1),
-                RunOptions.usualFaults(ClusterLayout.RACKS), List.of(FaultWorkload.PLAIN), false, false,
-                false, false, 7,
+                RunOptions.usualFaults(ClusterLayout.RACKS), List.of(FaultWorkload.PLAIN), Set.of(), 7,
                 null, Map.of());
     }
 
     private static RunOptions withShards(long seed, @Nullable Integer shards) {
         return new RunOptions(NodeSoftware.BUILT, Platform.CONTAINERS, THREE, Duration.ofMinutes(1),
                 List.of(),
-                List.of(), false, false, false, false, seed, shards, Map.of());
+                List.of(), Set.of(), seed, shards, Map.of());
     }
 
     private static List<String> leftOutOn(Platform platform) {
         return new RunOptions(NodeSoftware.BUILT, platform, THREE, Duration.ofMinutes(1),
                 List.of(FaultKind.values()),
-                List.of(FaultWorkload.values()), false, false, false, false, 7, null, Map.of()).leftOut();
+                List.of(FaultWorkload.values()), Set.of(), 7, null, Map.of()).leftOut();
     }
 }

@@ -72,13 +72,13 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--registry", description = "Also registers, deletes and reads schemas on all nodes at once.")
     private boolean hasRegistry;
 
-    @Option(names = "--ordered-queue", description = "Also consumes a share group with share.ordering=key, and checks the order of each key.")
+    @Option(names = "--ordered-queue", description = "Also consumes a share group with share.ordering=key, with Kafka's consumer and over HTTP, and checks the order of each key.")
     private boolean hasOrderedQueue;
 
     @Option(names = "--combined", description = "Adds TLS, logins, ACLs, quotas, schema validation, a compacted and tiered topic, and mirrors to and from a second cluster.")
     private boolean isCombined;
 
-    @Option(names = "--schedules", description = "Also writes, replaces and cancels scheduled records, with Kafka's producer and with kcat.")
+    @Option(names = "--schedules", description = "Also writes, replaces and cancels scheduled records, with Kafka's producer, kcat and HTTP.")
     private boolean hasSchedules;
 
     @Option(names = "--steady", description = "With --combined: injects no faults, and requires that memory, descriptors, threads and disk use level off. Give it an hour.")

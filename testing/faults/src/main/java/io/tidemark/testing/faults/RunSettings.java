@@ -1,5 +1,6 @@
 package io.tidemark.testing.faults;
 
+import io.tidemark.testing.faults.client.HttpRecordsClient;
 import io.tidemark.testing.faults.injection.FaultKind;
 import io.tidemark.testing.faults.machine.Machines;
 import io.tidemark.testing.faults.saturation.SaturatingLoad;
@@ -43,8 +44,11 @@ final class RunSettings {
     static String of(RunOptions options) {
         boolean needsFlush = options.faults().stream().filter(options::isPossible)
                 .anyMatch(FaultKind::needsFlush);
+        boolean needsHttpRecords = options.has(ExtraWorkload.SCHEDULES) || options.has(ExtraWorkload.ORDERED_QUEUE);
+        boolean needsHttp = needsHttpRecords || options.has(ExtraWorkload.REGISTRY) || options.isCombined();
         return SETTINGS + WORKLOAD_SETTINGS
-                + (options.has(ExtraWorkload.REGISTRY) || options.isCombined() ? Machines.HTTP_SETTINGS : "")
+                + (needsHttp ? Machines.HTTP_SETTINGS : "")
+                + (needsHttpRecords ? HttpRecordsClient.SETTINGS : "")
                 + (options.isSteady() ? UsageWatch.SETTINGS : "")
                 + (options.has(ExtraWorkload.SATURATION) ? SaturatingLoad.SETTINGS : "")
                 + (needsFlush ? "log.flush.interval.messages=1\n" : "");

@@ -56,6 +56,10 @@ public final class ClusterEndpoint {
         return hosts.shared().resolve(user.login() + ".properties").toString();
     }
 
+    public List<Integer> brokers() {
+        return cluster.brokers();
+    }
+
     /** The bootstrap servers for clients on the machines. */
     public String bootstrapServers() {
         return cluster.bootstrapServers();

@@ -1,5 +1,9 @@
 package io.tidemark.testing.faults.ordering;
 
+import io.tidemark.testing.faults.client.HttpRecordsClient;
+import io.tidemark.testing.faults.client.ClientProgress;
+import java.util.stream.Stream;
+import java.util.function.Function;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.testing.cluster.Pause;
@@ -25,8 +29,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -34,16 +36,12 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerConfig;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
-/** A producer and the consumers of one ordered queue. Used by the thread of the run. */
+/** The writers and the consumers of one ordered queue. Used by the thread of the run. */
 public final class OrderedQueueWorkload implements AutoCloseable {
     private static final String TOPIC = "faults-ordered";
     private static final String LETTERS = "dlq.faults-ordered";
@@ -55,8 +53,7 @@ public final class OrderedQueueWorkload implements AutoCloseable {
             "true");
 
     private static final short REPLICAS = 3;
-    private static final int KEYS = 60;
-    private static final int CONSUMERS = 4;
+    private static final int CONSUMERS = 6;
     private static final int RELEASE_PERCENT = 5;
     private static final int REJECT_PERCENT = 1;
 
@@ -64,19 +61,18 @@ public final class OrderedQueueWorkload implements AutoCloseable {
     private static final int OVERHELD_ONE_IN = 500;
     private static final int OVERHELD_MS = 6_000;
 
-    /** Records are sent in bursts, so that a batch has several of one key. */
-    private static final int BURST_RECORDS = 20;
-    private static final int MIN_PAUSE_MS = 200;
+    private static final int PAUSE_MS = 200;
 
-    /** A longer run has longer pauses, which bounds the history. */
-    private static final int MAX_BURSTS = 10_000;
+    private record ConsumerKind(String name, Function<Random, QueueConsumer> factory) {}
 
     private final ClusterEndpoint cluster;
     private final long seed;
-    private final long pauseMs;
+    private final QueueWriters writers;
+    private final HttpRecordsClient http;
+    /** Counts the acknowledgements that were confirmed. */
+    private final ClientProgress settled;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Future<?>> consumers = new ArrayList<>();
-    private final Set<KeyedRecord> written = ConcurrentHashMap.newKeySet();
     private final Set<KeyedRecord> decided = ConcurrentHashMap.newKeySet();
     private final Queue<QueueDelivery> deliveries = new ConcurrentLinkedQueue<>();
     private final Set<KeyedRecord> givenUp = new HashSet<>();
@@ -84,22 +80,29 @@ public final class OrderedQueueWorkload implements AutoCloseable {
     private volatile boolean isWriting = true;
     private volatile boolean isConsuming = true;
 
-    public OrderedQueueWorkload(ClusterEndpoint cluster, long seed, Duration duration) {
+    public OrderedQueueWorkload(ClusterEndpoint cluster, long seed, Duration duration) throws IOException {
         this.cluster = cluster;
         this.seed = seed;
-        pauseMs = Math.max(MIN_PAUSE_MS, duration.toMillis() / MAX_BURSTS);
+        writers = new QueueWriters(cluster, TOPIC, duration);
+        http = new HttpRecordsClient(cluster);
+        settled = new ClientProgress(kinds().stream().map(ConsumerKind::name).toList());
     }
 
     /** The kinds of consumers, which take turns. */
-    private List<Supplier<QueueConsumer>> kinds() {
-        return List.of(() -> new JavaQueueConsumer(settings(), GROUP, TOPIC));
+    private List<ConsumerKind> kinds() {
+        return List.of(new ConsumerKind("java", _ -> new JavaQueueConsumer(settings(), GROUP, TOPIC)),
+                new ConsumerKind("http", random -> new HttpQueueConsumer(http, GROUP, TOPIC, random)));
+    }
+
+    private ConsumerKind kindOf(int consumer) {
+        return kinds().get(consumer % kinds().size());
     }
 
     private Map<String, Object> settings() {
         return cluster.clientSettings(ClusterUser.ADMIN);
     }
 
-    /** Creates the queue, and returns once a record has passed it. */
+    /** Creates the queue, and returns once each kind of client has written or settled a record. */
     public void start(Duration patience) throws Exception {
         cluster.createTopics(List.of(new NewTopic(TOPIC, FaultWorkload.PARTITIONS, REPLICAS),
                 new NewTopic(LETTERS, 1, REPLICAS)
@@ -115,58 +118,29 @@ public final class OrderedQueueWorkload implements AutoCloseable {
             int number = i;
             consumers.add(threads.submit(() -> consume(number)));
         }
-        producers.add(threads.submit(this::produce));
-        if (!await(() -> !decided.isEmpty(), patience))
-            throw new IOException("The ordered queue has delivered no record");
+        writers.tasks(seed).forEach(each -> producers.add(threads.submit(each)));
+        List<String> idle = awaitProgress(patience);
+        if (!idle.isEmpty())
+            throw new IOException("The ordered queue has failed to start: " + idle + "; " + totals());
     }
 
-    private static boolean await(BooleanSupplier condition, Duration patience) throws InterruptedException {
-        long end = System.nanoTime() + patience.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end)
-                return false;
-            Pause.ms(MIN_PAUSE_MS);
-        }
-        return true;
+    /** Returns a sentence for each kind of client that has no further success. */
+    private List<String> awaitProgress(Duration patience) throws InterruptedException {
+        return Stream.concat(
+                writers.progress().awaitEach(patience).stream().map(each -> "idle: " + each + " writes no record"),
+                settled.awaitEach(patience).stream().map(each -> "idle: " + each + " settles no record")).toList();
     }
 
-    // ---- the clients
-
-    /** The producer never gives a record up, so that the log has those of each key in their order. */
-    @SuppressWarnings("FutureReturnValueIgnored") // The callback has the result.
-    private Void produce() throws InterruptedException {
-        Map<String, Object> settings = settings();
-        settings.putAll(Map.of(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4",
-                ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, Integer.MAX_VALUE));
-        Random random = new Random(seed);
-        long[] sequences = new long[KEYS];
-        KafkaProducer<String, String> producer = new KafkaProducer<>(settings, new StringSerializer(),
-                new StringSerializer());
-        try {
-            for (int sent = 1; isWriting; sent++) {
-                int key = random.nextInt(KEYS);
-                KeyedRecord record = new KeyedRecord("key-" + key, sequences[key]++);
-                producer.send(new ProducerRecord<>(TOPIC, record.key(), record.value()), (_, failure) -> {
-                    if (failure == null)
-                        written.add(record);
-                });
-                if (sent % BURST_RECORDS == 0)
-                    Pause.ms(pauseMs);
-            }
-        } finally {
-            producer.close(Duration.ofSeconds(30));
-        }
-        return null;
-    }
+    // ---- the consumers
 
     private Void consume(int number) throws InterruptedException {
         Random random = new Random(seed + 1 + number);
         while (isConsuming) {
-            try (QueueConsumer consumer = kinds().get(number % kinds().size()).get()) {
+            try (QueueConsumer consumer = kindOf(number).factory().apply(random)) {
                 while (isConsuming)
                     process(consumer, number, random);
             } catch (KafkaException | IllegalStateException | IOException e) {
-                Pause.ms(MIN_PAUSE_MS);
+                Pause.ms(PAUSE_MS);
             }
         }
         return null;
@@ -201,6 +175,8 @@ public final class OrderedQueueWorkload implements AutoCloseable {
 
     private void add(QueueDelivery delivery) {
         deliveries.add(delivery);
+        if (delivery.isConfirmed())
+            settled.count(kindOf(delivery.consumer()).name());
         if (delivery.decides())
             decided.add(delivery.record());
     }
@@ -213,23 +189,28 @@ public final class OrderedQueueWorkload implements AutoCloseable {
      * @return a sentence for each broken promise
      */
     public List<String> finish(Duration patience, Path file) throws Exception {
+        List<String> idle = awaitProgress(patience);
+        writers.stop();
         isWriting = false;
         for (Future<?> each : producers)
             each.get();
-        await(this::isDrained, patience);
+        long end = System.nanoTime() + patience.toNanos();
+        while (!isDrained() && System.nanoTime() < end)
+            Pause.ms(PAUSE_MS);
         isConsuming = false;
         for (Future<?> each : consumers)
             each.get();
         readGivenUp();
         Files.write(file, deliveries.stream().map(Object::toString).toList());
-        return KeyOrderChecker.check(written, deliveries, givenUp).stream()
+        return Stream.concat(KeyOrderChecker.check(writers.written(), deliveries, givenUp).stream(), idle.stream())
                 .map(each -> "ordered queue, " + each)
                 .toList();
     }
 
     private boolean isDrained() {
         readGivenUp();
-        return written.stream().allMatch(each -> decided.contains(each) || givenUp.contains(each));
+        return Stream.concat(writers.written().stream(), deliveries.stream().map(QueueDelivery::record))
+                .allMatch(each -> decided.contains(each) || givenUp.contains(each));
     }
 
     /** Reads the dead letters of the records that have reached the delivery limit. */
@@ -253,15 +234,17 @@ public final class OrderedQueueWorkload implements AutoCloseable {
     /** Describes what the clients have done. */
     public String totals() {
         return String.format(Locale.ROOT,
-                "%,d records of %d keys, %,d deliveries, %,d acknowledgements not confirmed, %,d records given up",
-                written.size(), KEYS, deliveries.size(),
-                deliveries.stream().filter(each -> !each.isConfirmed()).count(), givenUp.size());
+                "written: %s; settled: %s; %,d deliveries, %,d acknowledgements not confirmed, %,d records given up; %s",
+                writers.progress(), settled, deliveries.size(),
+                deliveries.stream().filter(each -> !each.isConfirmed()).count(), givenUp.size(), http.totals());
     }
 
     @Override
     public void close() {
         isWriting = false;
         isConsuming = false;
+        writers.stop();
         threads.shutdownNow();
+        http.close();
     }
 }

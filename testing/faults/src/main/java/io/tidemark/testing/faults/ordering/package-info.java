@@ -1,5 +1,5 @@
 /**
- * A share group with {@code share.ordering=key} under faults. In threads of the harness, a producer numbers the records of
+ * A share group with {@code share.ordering=key} under faults. In threads of the harness, producers number the records of
  * each key, and consumers accept, release, reject and overhold them. Their history is checked after the run.
  */
 @NullMarked

@@ -36,15 +36,15 @@ final class JavaScheduleSender implements ScheduleSender {
     }
 
     @Override
-    public boolean send(String topic, String key, @Nullable String value, Map<String, String> headers)
+    public WriteOutcome send(String topic, String key, @Nullable String value, Map<String, String> headers)
             throws InterruptedException {
         ProducerRecord<String, String> record = new ProducerRecord<>(topic, key, value);
         headers.forEach((name, text) -> record.headers().add(name, text.getBytes(UTF_8)));
         try {
             producer.send(record).get();
-            return true;
+            return WriteOutcome.ACKNOWLEDGED;
         } catch (ExecutionException unknown) {
-            return false;
+            return WriteOutcome.UNKNOWN;
         }
     }
 

@@ -13,22 +13,32 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the broken promises in a history of schedules. No change of an id follows one that was not acknowledged. */
+/**
+ * Finds the broken promises in a history of schedules. No change of an id follows one that was not acknowledged. The history
+ * lacks the refused changes, so any effect of theirs breaks a promise.
+ */
 final class ScheduleChecker {
     private static final int MAX_EXAMPLES = 3;
 
-    /** @param acknowledgedMs empty if the outcome is unknown */
-    record SentChange(ScheduleChange change, OptionalLong acknowledgedMs) {}
+    /**
+     * @param acknowledgedMs empty if the outcome is unknown
+     * @param isIdempotent whether it was stored at most once
+     */
+    record SentChange(ScheduleChange change, OptionalLong acknowledgedMs, boolean isIdempotent) {}
 
-    /** A record that a reader of committed records has found at the target. */
-    record SeenDelivery(String id, int version, int partition, long offset, long readMs) {}
+    /**
+     * A record that a reader of committed records has found at the target.
+     *
+     * @param sourceOffset that of its schedule
+     */
+    record SeenDelivery(String id, int version, long sourceOffset, int partition, long offset, long readMs) {}
 
     enum SchedulePromise {
         EARLY("was delivered before it was due"),
         TWICE("was delivered more than once"),
         REVOKED("was delivered although it was cancelled or replaced before it was due"),
         LOST("was never delivered"),
-        FOREIGN("was delivered, but never written");
+        FOREIGN("was delivered, but refused or never written");
 
         private final String breach;
 
@@ -56,12 +66,15 @@ final class ScheduleChecker {
 
     private void check(List<SentChange> changes, List<SeenDelivery> deliveries) {
         Set<Integer> delivered = new HashSet<>();
+        Set<Long> sources = new HashSet<>();
         for (SeenDelivery each : deliveries) {
-            if (!delivered.add(each.version()))
-                note(SchedulePromise.TWICE, changes, deliveries);
-            else if (each.version() < 0 || each.version() >= changes.size()
+            boolean isFirst = delivered.add(each.version());
+            if (each.version() < 0 || each.version() >= changes.size()
                     || changes.get(each.version()).change().isCancellation())
                 note(SchedulePromise.FOREIGN, changes, deliveries);
+            else if (!sources.add(each.sourceOffset())
+                    || (!isFirst && !mayHaveLateCopy(changes.get(each.version()))))
+                note(SchedulePromise.TWICE, changes, deliveries);
             else
                 checkTime(each, changes, deliveries);
         }
@@ -71,6 +84,12 @@ final class ScheduleChecker {
                         .noneMatch(each -> each.change().isCancellation())
                 && delivered.stream().noneMatch(each -> each >= owed))
             note(SchedulePromise.LOST, changes, deliveries);
+    }
+
+    /** A copy that is stored after the delivery is another schedule. One that is stored in time replaces the first. */
+    private boolean mayHaveLateCopy(SentChange sent) {
+        return !sent.isIdempotent() && sent.acknowledgedMs().orElse(Long.MAX_VALUE) >= earliestMs
+                .applyAsLong(sent.change().dueMs().orElseThrow());
     }
 
     private void checkTime(SeenDelivery delivery, List<SentChange> changes, List<SeenDelivery> deliveries) {

@@ -6,18 +6,27 @@ import org.jspecify.annotations.Nullable;
 
 /** A kind of client that writes schedules. Several threads call it at once. */
 interface ScheduleSender extends AutoCloseable {
+    enum WriteOutcome {
+        ACKNOWLEDGED,
+        /** The record is not stored, and never will be. */
+        REFUSED,
+        /** The record may be stored at any later time, or never. */
+        UNKNOWN
+    }
+
     /** The first part of the ids that it gets. */
     String name();
 
     /** How many threads should use it. */
     int threads();
 
-    /**
-     * Writes one record, and stores it at most once: a copy that follows the delivery would be another schedule.
-     *
-     * @return whether it was acknowledged; otherwise it may be stored at any later time, or never
-     */
-    boolean send(String topic, String key, @Nullable String value, Map<String, String> headers)
+    /** Whether it stores a record at most once. Otherwise copies may precede the one that is acknowledged. */
+    default boolean isIdempotent() {
+        return true;
+    }
+
+    /** Writes one record. */
+    WriteOutcome send(String topic, String key, @Nullable String value, Map<String, String> headers)
             throws IOException, InterruptedException;
 
     @Override

@@ -1,7 +1,11 @@
 package io.tidemark.testing.faults.schedules;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import io.tidemark.testing.faults.schedules.ScheduleSender.WriteOutcome;
+import io.tidemark.testing.faults.client.ClientProgress;
+import io.tidemark.testing.faults.client.HttpRecordsClient;
+import io.tidemark.testing.faults.client.Kcat;
 import io.tidemark.broker.clock.ClusterClock;
-import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.Polling;
 import io.tidemark.testing.faults.machine.ClusterEndpoint;
@@ -65,10 +69,13 @@ public final class ScheduleWorkload implements AutoCloseable {
     private final Random seeds;
     private final long pauseMs;
     private final @Nullable NodeClocks clocks;
+    private final HttpRecordsClient http;
     private final List<ScheduleSender> senders;
+    private final ClientProgress delivered;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final List<Future<?>> writers = new ArrayList<>();
     private final Queue<SentChange> sent = new ConcurrentLinkedQueue<>();
+    private final Queue<ScheduleChange> refused = new ConcurrentLinkedQueue<>();
     /** By partition and offset, so that a record which is read again is no second delivery. */
     private final Map<String, SeenDelivery> seen = new ConcurrentHashMap<>();
     private Future<?> reader = CompletableFuture.completedFuture(null);
@@ -78,14 +85,15 @@ public final class ScheduleWorkload implements AutoCloseable {
     /** @param clocks null unless faults change them */
     public ScheduleWorkload(ClusterEndpoint cluster, long seed, Duration duration,
             @Nullable NodeClocks clocks) throws IOException {
-        if (!Command.isThere("kcat"))
-            throw new IOException("--schedules needs kcat, as in Debian's package of that name");
+        Kcat kcat = new Kcat(cluster.outsideServers());
         this.cluster = cluster;
         seeds = new Random(seed);
         pauseMs = duration.toMillis() / MAX_IDS_PER_THREAD;
         this.clocks = clocks;
+        http = new HttpRecordsClient(cluster);
         senders = List.of(new JavaScheduleSender(cluster.clientSettings(ClusterUser.ADMIN)),
-                new KcatScheduleSender(cluster.outsideServers()));
+                new KcatScheduleSender(kcat), new HttpScheduleSender(http));
+        delivered = new ClientProgress(senders.stream().map(ScheduleSender::name).toList());
     }
 
     /** Returns once a schedule of each sender has been delivered. */
@@ -103,7 +111,7 @@ public final class ScheduleWorkload implements AutoCloseable {
                 writers.add(threads.submit(() -> write(sender, prefix, random)));
             }
         }
-        if (!await(patience, () -> senders.stream().allMatch(each -> deliveriesOf(each) > 0)))
+        if (!delivered.awaitEach(patience).isEmpty())
             throw new IOException("The schedules of a client are not delivered: " + totals());
     }
 
@@ -124,15 +132,23 @@ public final class ScheduleWorkload implements AutoCloseable {
             long dueMs = System.currentTimeMillis() + delayMs;
             ScheduleChange change = new ScheduleChange(id, version,
                     version > 0 && random.nextBoolean() ? OptionalLong.empty() : OptionalLong.of(dueMs));
-            boolean isAcknowledged = sender.send(SCHEDULES, id, change.value(), change.headers(TARGET));
-            sent.add(new SentChange(change,
-                    isAcknowledged ? OptionalLong.of(System.currentTimeMillis()) : OptionalLong.empty()));
-            if (!isAcknowledged || change.isCancellation() || random.nextBoolean())
+            if (!send(sender, change) || change.isCancellation() || random.nextBoolean())
                 return;
             long untilDueMs = dueMs - System.currentTimeMillis();
             Pause.ms(delayMs < SHORT_DELAY_MS && random.nextBoolean()
                     ? untilDueMs + random.nextInt(-RACE_MS, RACE_MS) : random.nextInt(SHORT_DELAY_MS));
         }
+    }
+
+    /** Returns whether the change was acknowledged. */
+    private boolean send(ScheduleSender sender, ScheduleChange change) throws IOException, InterruptedException {
+        WriteOutcome outcome = sender.send(SCHEDULES, change.id(), change.value(), change.headers(TARGET));
+        switch (outcome) {
+            case ACKNOWLEDGED -> sent.add(new SentChange(change, OptionalLong.of(System.currentTimeMillis()), sender.isIdempotent()));
+            case UNKNOWN -> sent.add(new SentChange(change, OptionalLong.empty(), sender.isIdempotent()));
+            case REFUSED -> refused.add(change);
+        }
+        return outcome == WriteOutcome.ACKNOWLEDGED;
     }
 
     private void read() {
@@ -143,13 +159,21 @@ public final class ScheduleWorkload implements AutoCloseable {
                 new StringDeserializer())) {
             consumer.assign(IntStream.range(0, FaultWorkload.PARTITIONS)
                     .mapToObj(each -> new TopicPartition(TARGET, each)).toList());
-            while (isReading) {
-                for (ConsumerRecord<String, String> each : consumer.poll(Duration.ofMillis(POLL_MS)))
-                    seen.putIfAbsent(each.partition() + "@" + each.offset(),
-                            new SeenDelivery(each.key(), Integer.parseInt(each.value()),
-                                    each.partition(), each.offset(), System.currentTimeMillis()));
-            }
+            while (isReading)
+                consumer.poll(Duration.ofMillis(POLL_MS)).forEach(this::onDelivery);
         }
+    }
+
+    private void onDelivery(ConsumerRecord<String, String> record) {
+        long sourceOffset = Long.parseLong(new String(record.headers().lastHeader("scheduler-offset").value(), UTF_8));
+        SeenDelivery delivery = new SeenDelivery(record.key(), Integer.parseInt(record.value()), sourceOffset,
+                record.partition(), record.offset(), System.currentTimeMillis());
+        if (seen.putIfAbsent(record.partition() + "@" + record.offset(), delivery) == null)
+            delivered.count(senderOf(record.key()));
+    }
+
+    private static String senderOf(String id) {
+        return id.substring(0, id.indexOf('-'));
     }
 
     /**
@@ -159,6 +183,7 @@ public final class ScheduleWorkload implements AutoCloseable {
      */
     public List<String> finish(Duration patience, Path file)
             throws IOException, InterruptedException, ExecutionException {
+        List<String> idle = delivered.awaitEach(patience);
         isWriting = false;
         for (Future<?> each : writers)
             each.get();
@@ -168,11 +193,11 @@ public final class ScheduleWorkload implements AutoCloseable {
         Pause.ms(AFTERMATH_MS);
         isReading = false;
         reader.get();
-        Files.write(file,
-                Stream.concat(sent.stream(),
-                        seen.values().stream().sorted(Comparator.comparingLong(SeenDelivery::readMs)))
-                        .map(Object::toString).toList());
-        return check().findings();
+        Files.write(file, Stream.of(sent.stream(), refused.stream().map(each -> "Refused: " + each),
+                seen.values().stream().sorted(Comparator.comparingLong(SeenDelivery::readMs)))
+                .flatMap(lines -> lines.map(Object::toString)).toList());
+        return Stream.concat(check().findings().stream(),
+                idle.stream().map(each -> "no schedule of " + each + " was delivered after the recovery")).toList();
     }
 
     private ScheduleChecker check() {
@@ -196,23 +221,22 @@ public final class ScheduleWorkload implements AutoCloseable {
         return true;
     }
 
-    private long deliveriesOf(ScheduleSender sender) {
-        return seen.values().stream().filter(each -> each.id().startsWith(sender.name() + "-")).count();
-    }
-
     /** Describes what the clients have done. */
     public String totals() {
-        List<ScheduleChange> acknowledged = sent.stream().filter(each -> each.acknowledgedMs().isPresent())
+        return senders.stream().map(each -> totalsOf(each.name())).collect(Collectors.joining("; "))
+                + "; delivered: " + delivered + "; " + http.totals();
+    }
+
+    private String totalsOf(String sender) {
+        List<SentChange> own = sent.stream().filter(each -> senderOf(each.change().id()).equals(sender)).toList();
+        List<ScheduleChange> acknowledged = own.stream().filter(each -> each.acknowledgedMs().isPresent())
                 .map(SentChange::change).toList();
-        return String.format(Locale.ROOT,
-                "%,d written, %,d replaced, %,d cancelled, %,d writes with an unknown outcome; delivered: %s",
+        return String.format(Locale.ROOT, "%s: %,d written, %,d replaced, %,d cancelled, %,d refused, %,d unknown", sender,
                 acknowledged.stream().filter(each -> each.version() == 0).count(),
                 acknowledged.stream().filter(each -> each.version() > 0 && !each.isCancellation()).count(),
                 acknowledged.stream().filter(ScheduleChange::isCancellation).count(),
-                sent.stream().filter(each -> each.acknowledgedMs().isEmpty()).count(),
-                senders.stream()
-                        .map(each -> String.format(Locale.ROOT, "%,d of %s", deliveriesOf(each), each.name()))
-                        .collect(Collectors.joining(", ")));
+                refused.stream().filter(each -> senderOf(each.id()).equals(sender)).count(),
+                own.size() - acknowledged.size());
     }
 
     @Override
@@ -221,5 +245,6 @@ public final class ScheduleWorkload implements AutoCloseable {
         isReading = false;
         threads.shutdownNow();
         senders.forEach(ScheduleSender::close);
+        http.close();
     }
 }

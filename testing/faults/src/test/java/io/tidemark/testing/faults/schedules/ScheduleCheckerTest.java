@@ -14,9 +14,10 @@ import org.junit.jupiter.api.Test;
 class ScheduleCheckerTest {
     private final List<SentChange> sent = new ArrayList<>();
     private final List<SeenDelivery> seen = new ArrayList<>();
+    private boolean isIdempotent = true;
 
     private void write(OptionalLong dueMs, OptionalLong acknowledgedMs) {
-        sent.add(new SentChange(new ScheduleChange("a", sent.size(), dueMs), acknowledgedMs));
+        sent.add(new SentChange(new ScheduleChange("a", sent.size(), dueMs), acknowledgedMs, isIdempotent));
     }
 
     private void schedule(long dueMs, long acknowledgedMs) {
@@ -28,7 +29,11 @@ class ScheduleCheckerTest {
     }
 
     private void deliver(int version, long readMs) {
-        seen.add(new SeenDelivery("a", version, 0, seen.size(), readMs));
+        deliverFrom(seen.size(), version, readMs);
+    }
+
+    private void deliverFrom(long sourceOffset, int version, long readMs) {
+        seen.add(new SeenDelivery("a", version, sourceOffset, 0, seen.size(), readMs));
     }
 
     private Set<SchedulePromise> broken() {
@@ -45,6 +50,34 @@ class ScheduleCheckerTest {
         assertThat(broken()).containsExactly(SchedulePromise.TWICE);
         assertThat(new ScheduleChecker(sent, seen, dueMs -> dueMs).findings()).singleElement().asString()
                 .contains("more than once", "id=a");
+    }
+
+    @Test
+    void eachLateCopyOfAWriteWithoutIdempotenceMayBeDeliveredOnce() {
+        isIdempotent = false;
+        schedule(100, 120);
+        deliverFrom(7, 0, 100);
+        deliverFrom(9, 0, 130);
+        assertThat(broken()).isEmpty();
+        deliverFrom(9, 0, 140);
+        assertThat(broken()).containsExactly(SchedulePromise.TWICE);
+    }
+
+    @Test
+    void copiesThatWereStoredInTimeAreOneSchedule() {
+        isIdempotent = false;
+        schedule(100, 99);
+        deliverFrom(7, 0, 100);
+        deliverFrom(9, 0, 130);
+        assertThat(broken()).containsExactly(SchedulePromise.TWICE);
+    }
+
+    @Test
+    void anIdempotentWriteHasNoCopies() {
+        schedule(100, 120);
+        deliverFrom(7, 0, 100);
+        deliverFrom(9, 0, 130);
+        assertThat(broken()).containsExactly(SchedulePromise.TWICE);
     }
 
     @Test

@@ -26,6 +26,8 @@ final class PartitionWrite {
     /** The records before {@code done} have their results, and those from there up to {@code sent} are in flight. */
     private int done;
     private int sent;
+    /** Records before this index may be in the log: a leader can append a batch, and then lose its partition. */
+    private int maybeStored;
     private int maxBatchRecords = Integer.MAX_VALUE;
     private @Nullable RestError obstacle;
 
@@ -62,6 +64,8 @@ final class PartitionWrite {
     void onResponse(PartitionProduceResponse response) {
         Errors error = Errors.forCode(response.errorCode());
         obstacle = null;
+        if (error == Errors.NOT_LEADER_OR_FOLLOWER)
+            maybeStored = Math.max(maybeStored, sent);
         if (error == Errors.NONE)
             written(response.baseOffset(), response.logAppendTimeMs());
         else if ((error == Errors.MESSAGE_TOO_LARGE || error == Errors.RECORD_LIST_TOO_LARGE)
@@ -87,7 +91,7 @@ final class PartitionWrite {
         fail(RestError.of(error, culprits.getFirst().batchIndexErrorMessage())
                 .at("Another record for the same partition was refused"));
         for (BatchIndexAndErrorMessage each : culprits)
-            records.get(first + each.batchIndex()).error = RestError.of(error, each.batchIndexErrorMessage());
+            setError(first + each.batchIndex(), RestError.of(error, each.batchIndexErrorMessage()));
     }
 
     /** A batch in doubt is not sent again: without a producer id, it might be stored twice. */
@@ -97,7 +101,7 @@ final class PartitionWrite {
             return;
         }
         for (; done < sent; done++)
-            records.get(done).error = error;
+            setError(done, error);
         fail(error.isInDoubt() ? RestError.unavailable("It was not sent, since an earlier record has failed.")
                 : error);
     }
@@ -105,6 +109,11 @@ final class PartitionWrite {
     /** Fails all records that have no result. */
     void fail(RestError error) {
         for (; done < records.size(); done++)
-            records.get(done).error = error;
+            setError(done, error);
+    }
+
+    private void setError(int index, RestError error) {
+        records.get(index).error = index < maybeStored && !error.isInDoubt()
+                ? RestError.inDoubt("A former leader may have stored it. " + error.message()) : error;
     }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.testing.faults;
 
-import java.util.Set;
 import io.tidemark.testing.cluster.PhaseReport;
 import io.tidemark.testing.faults.injection.FaultKind;
 import io.tidemark.testing.faults.machine.ClusterLayout;
@@ -21,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

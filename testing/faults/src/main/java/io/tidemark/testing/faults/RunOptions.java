@@ -65,7 +65,8 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
     }
 
     RunOptions withMissing(Map<Equipment, String> lacking) {
-        return new RunOptions(software, platform, layout, duration, faults, workloads, extras, seed, shards, lacking);
+        return new RunOptions(software, platform, layout, duration, faults, workloads, extras, seed, shards,
+                lacking);
     }
 
     /** The shards of each node. By default each has 1 or 4, by one bit of the seed; no random number is drawn. */

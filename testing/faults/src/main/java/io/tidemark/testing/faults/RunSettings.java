@@ -44,7 +44,8 @@ final class RunSettings {
     static String of(RunOptions options) {
         boolean needsFlush = options.faults().stream().filter(options::isPossible)
                 .anyMatch(FaultKind::needsFlush);
-        boolean needsHttpRecords = options.has(ExtraWorkload.SCHEDULES) || options.has(ExtraWorkload.ORDERED_QUEUE);
+        boolean needsHttpRecords = options.has(ExtraWorkload.SCHEDULES)
+                || options.has(ExtraWorkload.ORDERED_QUEUE);
         boolean needsHttp = needsHttpRecords || options.has(ExtraWorkload.REGISTRY) || options.isCombined();
         return SETTINGS + WORKLOAD_SETTINGS
                 + (needsHttp ? Machines.HTTP_SETTINGS : "")

@@ -1,6 +1,5 @@
 package io.tidemark.testing.faults;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.faults.machine.ClusterLayout;
@@ -10,6 +9,7 @@ import io.tidemark.testing.faults.rack.RackChecks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -24,7 +24,8 @@ class RacksIT {
     @Test
     void writesGoOnAndNoPromiseIsBrokenWhileRacksAreLost() throws Exception {
         RunOptions options = new RunOptions(NodeSoftware.BUILT, FaultCluster.assumePlatform(),
-                ClusterLayout.RACKS, DURATION, RunOptions.usualFaults(ClusterLayout.RACKS), WORKLOADS, Set.of(), Long.getLong("seed", System.nanoTime()), Integer.getInteger("shards"),
+                ClusterLayout.RACKS, DURATION, RunOptions.usualFaults(ClusterLayout.RACKS), WORKLOADS,
+                Set.of(), Long.getLong("seed", System.nanoTime()), Integer.getInteger("shards"),
                 Map.of());
 
         try (FaultRun run = FaultRun.create(options, options.equipment(), FaultCluster.RUNS)) {

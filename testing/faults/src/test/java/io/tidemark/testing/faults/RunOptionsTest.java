@@ -1,6 +1,5 @@
 package io.tidemark.testing.faults;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.faults.injection.FaultKind;
@@ -12,6 +11,7 @@ import io.tidemark.testing.faults.machine.Platform;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

@@ -42,7 +42,7 @@ public final class HttpRecordsClient implements AutoCloseable {
         return brokers.get(Math.floorMod(turn, brokers.size()));
     }
 
-    /** @throws IOException if no response has come */
+    /** Posts a body as JSON; throws an {@link IOException} if no response comes. */
     public JsonResponse post(int broker, String path, String contentType, Map<String, ?> body)
             throws IOException, InterruptedException {
         HttpRequest request = cluster.httpRequest(broker, path).timeout(TIMEOUT)

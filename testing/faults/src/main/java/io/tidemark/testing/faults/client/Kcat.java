@@ -16,7 +16,7 @@ public final class Kcat {
 
     private final String bootstrapServers;
 
-    /** @throws IOException if kcat is not installed */
+    /** Fails if kcat is not installed. */
     public Kcat(String bootstrapServers) throws IOException {
         if (!Command.isThere("kcat"))
             throw new IOException("The run needs kcat, as in Debian's package of that name");

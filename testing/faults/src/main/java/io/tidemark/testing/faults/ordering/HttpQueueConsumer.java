@@ -44,7 +44,8 @@ final class HttpQueueConsumer implements QueueConsumer {
         for (JsonNode each : response.body().required("records")) {
             receipts.add(each.required("receipt").asText());
             received.add(new Received(
-                    KeyedRecord.parse(each.requiredAt("/key/data").asText(), each.requiredAt("/value/data").asText()),
+                    KeyedRecord.parse(each.requiredAt("/key/data").asText(),
+                            each.requiredAt("/value/data").asText()),
                     each.required("delivery_count").asInt()));
         }
         return received;
@@ -54,7 +55,8 @@ final class HttpQueueConsumer implements QueueConsumer {
     public List<Boolean> acknowledge(List<AcknowledgeType> types) throws InterruptedException {
         List<Boolean> confirmed = new ArrayList<>(Collections.nCopies(types.size(), false));
         for (AcknowledgeType type : types.stream().distinct().toList()) {
-            List<Integer> indexes = IntStream.range(0, types.size()).filter(i -> types.get(i) == type).boxed().toList();
+            List<Integer> indexes = IntStream.range(0, types.size()).filter(i -> types.get(i) == type).boxed()
+                    .toList();
             List<Integer> results = settle(type, indexes.stream().map(receipts::get).toList());
             for (int i = 0; i < results.size(); i++)
                 confirmed.set(indexes.get(i), results.get(i) == HttpRecordsClient.OK);
@@ -66,7 +68,8 @@ final class HttpQueueConsumer implements QueueConsumer {
     private List<Integer> settle(AcknowledgeType type, List<String> settled) throws InterruptedException {
         try {
             return http.post(http.broker(turn + 1), routes + type.name().toLowerCase(Locale.ROOT), JSON,
-                    Map.of("receipts", settled)).body().path("results").valueStream().map(JsonNode::asInt).toList();
+                    Map.of("receipts", settled)).body().path("results").valueStream().map(JsonNode::asInt)
+                    .toList();
         } catch (IOException noResponse) {
             return List.of();
         }

@@ -1,12 +1,10 @@
 package io.tidemark.testing.faults.ordering;
 
-import io.tidemark.testing.faults.client.HttpRecordsClient;
-import io.tidemark.testing.faults.client.ClientProgress;
-import java.util.stream.Stream;
-import java.util.function.Function;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.testing.cluster.Pause;
+import io.tidemark.testing.faults.client.ClientProgress;
+import io.tidemark.testing.faults.client.HttpRecordsClient;
 import io.tidemark.testing.faults.machine.ClusterEndpoint;
 import io.tidemark.testing.faults.machine.ClusterUser;
 import io.tidemark.testing.faults.machine.FaultWorkload;
@@ -29,6 +27,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -127,8 +127,10 @@ public final class OrderedQueueWorkload implements AutoCloseable {
     /** Returns a sentence for each kind of client that has no further success. */
     private List<String> awaitProgress(Duration patience) throws InterruptedException {
         return Stream.concat(
-                writers.progress().awaitEach(patience).stream().map(each -> "idle: " + each + " writes no record"),
-                settled.awaitEach(patience).stream().map(each -> "idle: " + each + " settles no record")).toList();
+                writers.progress().awaitEach(patience).stream()
+                        .map(each -> "idle: " + each + " writes no record"),
+                settled.awaitEach(patience).stream().map(each -> "idle: " + each + " settles no record"))
+                .toList();
     }
 
     // ---- the consumers
@@ -202,7 +204,8 @@ public final class OrderedQueueWorkload implements AutoCloseable {
             each.get();
         readGivenUp();
         Files.write(file, deliveries.stream().map(Object::toString).toList());
-        return Stream.concat(KeyOrderChecker.check(writers.written(), deliveries, givenUp).stream(), idle.stream())
+        return Stream
+                .concat(KeyOrderChecker.check(writers.written(), deliveries, givenUp).stream(), idle.stream())
                 .map(each -> "ordered queue, " + each)
                 .toList();
     }
@@ -236,7 +239,8 @@ public final class OrderedQueueWorkload implements AutoCloseable {
         return String.format(Locale.ROOT,
                 "written: %s; settled: %s; %,d deliveries, %,d acknowledgements not confirmed, %,d records given up; %s",
                 writers.progress(), settled, deliveries.size(),
-                deliveries.stream().filter(each -> !each.isConfirmed()).count(), givenUp.size(), http.totals());
+                deliveries.stream().filter(each -> !each.isConfirmed()).count(), givenUp.size(),
+                http.totals());
     }
 
     @Override

@@ -83,7 +83,8 @@ final class QueueWriters {
             long[] sequences = new long[KCAT_KEYS];
             for (boolean isAcknowledged = true; isWriting && isAcknowledged;) {
                 List<KeyedRecord> burst = burst(KCAT + "-" + generation, sequences, random);
-                isAcknowledged = kcat.write(topic, burst.stream().map(each -> each.key() + ":" + each.value()).toList(), Map.of());
+                isAcknowledged = kcat.write(topic,
+                        burst.stream().map(each -> each.key() + ":" + each.value()).toList(), Map.of());
                 if (isAcknowledged)
                     burst.forEach(each -> onWritten(KCAT, each));
                 // Each key gets records at the rate of the other writer's.

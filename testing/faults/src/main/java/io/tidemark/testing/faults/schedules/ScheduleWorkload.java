@@ -1,13 +1,13 @@
 package io.tidemark.testing.faults.schedules;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import io.tidemark.testing.faults.schedules.ScheduleSender.WriteOutcome;
-import io.tidemark.testing.faults.client.ClientProgress;
-import io.tidemark.testing.faults.client.HttpRecordsClient;
-import io.tidemark.testing.faults.client.Kcat;
+
 import io.tidemark.broker.clock.ClusterClock;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.Polling;
+import io.tidemark.testing.faults.client.ClientProgress;
+import io.tidemark.testing.faults.client.HttpRecordsClient;
+import io.tidemark.testing.faults.client.Kcat;
 import io.tidemark.testing.faults.machine.ClusterEndpoint;
 import io.tidemark.testing.faults.machine.ClusterUser;
 import io.tidemark.testing.faults.machine.FaultWorkload;
@@ -15,6 +15,7 @@ import io.tidemark.testing.faults.machine.NodeClocks;
 import io.tidemark.testing.faults.schedules.ScheduleChecker.SchedulePromise;
 import io.tidemark.testing.faults.schedules.ScheduleChecker.SeenDelivery;
 import io.tidemark.testing.faults.schedules.ScheduleChecker.SentChange;
+import io.tidemark.testing.faults.schedules.ScheduleSender.WriteOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,10 +142,12 @@ public final class ScheduleWorkload implements AutoCloseable {
     }
 
     /** Returns whether the change was acknowledged. */
-    private boolean send(ScheduleSender sender, ScheduleChange change) throws IOException, InterruptedException {
+    private boolean send(ScheduleSender sender, ScheduleChange change)
+            throws IOException, InterruptedException {
         WriteOutcome outcome = sender.send(SCHEDULES, change.id(), change.value(), change.headers(TARGET));
         switch (outcome) {
-            case ACKNOWLEDGED -> sent.add(new SentChange(change, OptionalLong.of(System.currentTimeMillis()), sender.isIdempotent()));
+            case ACKNOWLEDGED -> sent.add(new SentChange(change, OptionalLong.of(System.currentTimeMillis()),
+                    sender.isIdempotent()));
             case UNKNOWN -> sent.add(new SentChange(change, OptionalLong.empty(), sender.isIdempotent()));
             case REFUSED -> refused.add(change);
         }
@@ -165,7 +168,8 @@ public final class ScheduleWorkload implements AutoCloseable {
     }
 
     private void onDelivery(ConsumerRecord<String, String> record) {
-        long sourceOffset = Long.parseLong(new String(record.headers().lastHeader("scheduler-offset").value(), UTF_8));
+        long sourceOffset = Long
+                .parseLong(new String(record.headers().lastHeader("scheduler-offset").value(), UTF_8));
         SeenDelivery delivery = new SeenDelivery(record.key(), Integer.parseInt(record.value()), sourceOffset,
                 record.partition(), record.offset(), System.currentTimeMillis());
         if (seen.putIfAbsent(record.partition() + "@" + record.offset(), delivery) == null)
@@ -197,7 +201,8 @@ public final class ScheduleWorkload implements AutoCloseable {
                 seen.values().stream().sorted(Comparator.comparingLong(SeenDelivery::readMs)))
                 .flatMap(lines -> lines.map(Object::toString)).toList());
         return Stream.concat(check().findings().stream(),
-                idle.stream().map(each -> "no schedule of " + each + " was delivered after the recovery")).toList();
+                idle.stream().map(each -> "no schedule of " + each + " was delivered after the recovery"))
+                .toList();
     }
 
     private ScheduleChecker check() {
@@ -228,10 +233,12 @@ public final class ScheduleWorkload implements AutoCloseable {
     }
 
     private String totalsOf(String sender) {
-        List<SentChange> own = sent.stream().filter(each -> senderOf(each.change().id()).equals(sender)).toList();
+        List<SentChange> own = sent.stream().filter(each -> senderOf(each.change().id()).equals(sender))
+                .toList();
         List<ScheduleChange> acknowledged = own.stream().filter(each -> each.acknowledgedMs().isPresent())
                 .map(SentChange::change).toList();
-        return String.format(Locale.ROOT, "%s: %,d written, %,d replaced, %,d cancelled, %,d refused, %,d unknown", sender,
+        return String.format(Locale.ROOT,
+                "%s: %,d written, %,d replaced, %,d cancelled, %,d refused, %,d unknown", sender,
                 acknowledged.stream().filter(each -> each.version() == 0).count(),
                 acknowledged.stream().filter(each -> each.version() > 0 && !each.isCancellation()).count(),
                 acknowledged.stream().filter(ScheduleChange::isCancellation).count(),

@@ -2,7 +2,7 @@ package io.tidemark.testing.faults.ordering;
 
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.faults.client.ClientProgress;
-import io.tidemark.testing.faults.client.Kcat;
+import io.tidemark.testing.faults.client.KcatWriter;
 import io.tidemark.testing.faults.machine.ClusterEndpoint;
 import io.tidemark.testing.faults.machine.ClusterUser;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class QueueWriters {
     private static final int MAX_BURSTS = 10_000;
 
     private final ClusterEndpoint cluster;
-    private final Kcat kcat;
+    private final KcatWriter kcat;
     private final String topic;
     private final long pauseMs;
     private final Set<KeyedRecord> written = ConcurrentHashMap.newKeySet();
@@ -43,7 +43,7 @@ final class QueueWriters {
 
     QueueWriters(ClusterEndpoint cluster, String topic, Duration duration) throws IOException {
         this.cluster = cluster;
-        kcat = new Kcat(cluster.outsideServers());
+        kcat = new KcatWriter(cluster.outsideServers());
         this.topic = topic;
         pauseMs = Math.max(MIN_PAUSE_MS, duration.toMillis() / MAX_BURSTS);
     }

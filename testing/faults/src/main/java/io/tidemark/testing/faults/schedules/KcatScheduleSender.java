@@ -1,6 +1,6 @@
 package io.tidemark.testing.faults.schedules;
 
-import io.tidemark.testing.faults.client.Kcat;
+import io.tidemark.testing.faults.client.KcatWriter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Writes each record with a process of kcat. */
-record KcatScheduleSender(Kcat kcat) implements ScheduleSender {
+record KcatScheduleSender(KcatWriter kcat) implements ScheduleSender {
     private static final int THREADS = 4;
 
     @Override

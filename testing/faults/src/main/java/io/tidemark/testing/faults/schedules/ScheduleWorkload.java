@@ -7,7 +7,7 @@ import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.Polling;
 import io.tidemark.testing.faults.client.ClientProgress;
 import io.tidemark.testing.faults.client.HttpRecordsClient;
-import io.tidemark.testing.faults.client.Kcat;
+import io.tidemark.testing.faults.client.KcatWriter;
 import io.tidemark.testing.faults.machine.ClusterEndpoint;
 import io.tidemark.testing.faults.machine.ClusterUser;
 import io.tidemark.testing.faults.machine.FaultWorkload;
@@ -86,7 +86,7 @@ public final class ScheduleWorkload implements AutoCloseable {
     /** @param clocks null unless faults change them */
     public ScheduleWorkload(ClusterEndpoint cluster, long seed, Duration duration,
             @Nullable NodeClocks clocks) throws IOException {
-        Kcat kcat = new Kcat(cluster.outsideServers());
+        KcatWriter kcat = new KcatWriter(cluster.outsideServers());
         this.cluster = cluster;
         seeds = new Random(seed);
         pauseMs = duration.toMillis() / MAX_IDS_PER_THREAD;

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Writes records with a process of kcat for each call, as an idempotent producer. Thread-safe. */
-public final class Kcat {
+public final class KcatWriter {
     private static final int PATIENCE_S = 30;
 
     private final String bootstrapServers;
 
     /** Fails if kcat is not installed. */
-    public Kcat(String bootstrapServers) throws IOException {
+    public KcatWriter(String bootstrapServers) throws IOException {
         if (!Command.isThere("kcat"))
             throw new IOException("The run needs kcat, as in Debian's package of that name");
         this.bootstrapServers = bootstrapServers;

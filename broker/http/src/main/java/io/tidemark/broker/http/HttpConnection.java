@@ -222,6 +222,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             return;
         }
         reply.rest().onEnd().run();
+        reply.onDiscarded().run();
         if (state instanceof State.Closed)
             release();
         else

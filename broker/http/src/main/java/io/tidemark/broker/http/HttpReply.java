@@ -6,9 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The response to a call. The listener adds the length of the body, which it only reads, unless a stream follows it. */
+/**
+ * The response to a call. The listener adds the length of the body, which it only reads, unless a stream follows it.
+ *
+ * @param onDiscarded is called on the event loop if none of it is sent: its client has gone, or there is no memory for it
+ */
 public record HttpReply(int status, Map<String, String> headers, ByteBuffer body, Streamed rest,
-        Optional<ReplyStream> stream) {
+        Optional<ReplyStream> stream, Runnable onDiscarded) {
     /**
      * Bytes after the body, which are produced only as fast as the client reads them. Used on the event loop.
      *
@@ -24,11 +28,19 @@ public record HttpReply(int status, Map<String, String> headers, ByteBuffer body
     }
 
     public HttpReply(int status, Map<String, String> headers, ByteBuffer body, Streamed rest) {
-        this(status, headers, body, rest, Optional.empty());
+        this(status, headers, body, rest, Optional.empty(), () -> {});
     }
 
     public HttpReply(int status, Map<String, String> headers, ByteBuffer body, ReplyStream stream) {
-        this(status, headers, body, Streamed.NONE, Optional.of(stream));
+        this(status, headers, body, Streamed.NONE, Optional.of(stream), () -> {});
+    }
+
+    public HttpReply withHeaders(Map<String, String> all) {
+        return new HttpReply(status, all, body, rest, stream, onDiscarded);
+    }
+
+    public HttpReply whenDiscarded(Runnable action) {
+        return new HttpReply(status, headers, body, rest, stream, action);
     }
 
     static HttpReply text(int status, String line) {

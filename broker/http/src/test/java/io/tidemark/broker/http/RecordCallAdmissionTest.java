@@ -1,5 +1,8 @@
 package io.tidemark.broker.http;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.CompletableFuture;
+import java.nio.ByteBuffer;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -86,7 +89,25 @@ class RecordCallAdmissionTest {
         client.close();
 
         open.call().interrupted().get();
-        open.reply().complete(TestHttpNode.reply(200, ""));
+        CompletableFuture<Void> discarded = new CompletableFuture<>();
+        open.reply().complete(TestHttpNode.reply(200, "").whenDiscarded(() -> discarded.complete(null)));
+        discarded.get();
+    }
+
+    @Test
+    void aReplyWithoutMemoryIsReportedAsDiscarded() throws Exception {
+        RawHttpClient unread = node.connect().send(LATER);
+        AtomicInteger discarded = new AtomicInteger();
+        node.records.calls.take().reply().complete(
+                new HttpReply(200, Map.of(), ByteBuffer.allocate(32 << 20)).whenDiscarded(discarded::incrementAndGet));
+        assertThat(unread.readHead()).contains(" 200 ");
+        RawHttpClient refused = node.connect().send(LATER);
+
+        node.records.calls.take().reply().complete(
+                new HttpReply(200, Map.of(), ByteBuffer.allocate(300_000)).whenDiscarded(discarded::incrementAndGet));
+
+        assertThat(refused.read().status()).isEqualTo(503);
+        assertThat(discarded).hasValue(1);
     }
 
     @Test

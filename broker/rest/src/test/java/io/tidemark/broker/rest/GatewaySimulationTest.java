@@ -107,6 +107,10 @@ class GatewaySimulationTest {
             return receive(wanted, random.nextInt(3) * 1_000).thenCompose(answer -> {
                 List<JsonNode> records = answer.body().path("records").valueStream().toList();
                 assertThat(records).hasSizeLessThanOrEqualTo(wanted);
+                if (isWriting && random.oneIn(5)) {
+                    answer.discard().run();
+                    return completedFuture(null);
+                }
                 return accept(records).thenAccept(settled -> {
                     for (int i = 0; i < records.size(); i++) {
                         if (settled.body().path("results").path(i).asInt() == 200)
@@ -234,6 +238,32 @@ class GatewaySimulationTest {
         assertThat(answer.status()).isEqualTo(413);
         world.scheduler.runForMs(60_000, MAX_STEPS);
         assertThat(world.brokers.links).isEmpty();
+    }
+
+    @Test
+    void aReplyThatIsNotSentUsesUpNoDelivery() {
+        GatewayWorld world = new GatewayWorld(1);
+        world.isWriting = false;
+        world.brokers.logs.getFirst().add(new ModelBrokers.ModelRecord("unsent"));
+
+        for (int i = 0; i < 7; i++) {
+            JsonAnswer answer = world.await(world.receive(1, 10_000));
+            assertThat(answer.body().findValuesAsText("delivery_count")).containsExactly("1");
+            answer.discard().run();
+        }
+    }
+
+    @Test
+    void aRecordOfABatchThatWouldEndangerTheHeapComesWithAnErrorAndAReceipt() {
+        GatewayWorld world = new GatewayWorld(1);
+        world.isWriting = false;
+        world.brokers.logs.getFirst().add(new ModelBrokers.ModelRecord("x".repeat(9 << 20)));
+
+        JsonNode record = world.await(world.receive(1, 1_000)).body().at("/records/0");
+
+        assertThat(record.path("error").asText()).contains("read it with a Kafka client");
+        assertThat(record.path("delivery_count").asInt()).isEqualTo(1);
+        assertThat(world.await(world.accept(List.of(record))).status()).isEqualTo(200);
     }
 
     @Test

@@ -68,10 +68,19 @@ final class ModelBrokers implements LinkDialer {
         final String value;
         long lockId;
         long lockedUntilMs;
+        int deliveryCount;
         boolean isAccepted;
 
         ModelRecord(String value) {
             this.value = value;
+        }
+
+        void settle(String type) {
+            isAccepted = !type.equals("RETURN");
+            if (!isAccepted) {
+                lockedUntilMs = 0;
+                deliveryCount--;
+            }
         }
     }
 
@@ -247,7 +256,7 @@ final class ModelBrokers implements LinkDialer {
                             .getLong();
                     log.get(offset).lockedUntilMs = clock.monotonicMs() + LOCK_MS;
                     data.acquiredRecords().add(new AcquiredRecords().setFirstOffset(offset)
-                            .setLastOffset(offset).setDeliveryCount((short) 1));
+                            .setLastOffset(offset).setDeliveryCount((short) ++log.get(offset).deliveryCount));
                 }
                 topic.partitions().add(data);
             }
@@ -266,7 +275,8 @@ final class ModelBrokers implements LinkDialer {
                 ModelRecord record = logs.get(each.getPartition()).get((int) each.getOffset());
                 boolean isHeld = leads(each.getPartition()) && !record.isAccepted && !isFree(record)
                         && record.lockId == each.getLockId();
-                record.isAccepted |= isHeld;
+                if (isHeld)
+                    record.settle(request.getSettle().getAcknowledgeType());
                 part.addSettleErrors(isHeld || !leads(each.getPartition()) ? errorOf(each.getPartition())
                         : Errors.INVALID_RECORD_STATE.code());
             }

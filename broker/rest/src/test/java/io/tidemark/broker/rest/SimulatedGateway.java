@@ -50,7 +50,8 @@ final class SimulatedGateway {
     private static final long HEAP_BYTES = 256 << 20;
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
-    record JsonAnswer(int status, JsonNode body) {}
+    /** @param discard does what the listener does with a reply that it cannot send */
+    record JsonAnswer(int status, JsonNode body, Runnable discard) {}
 
     /** Stands for the listener's user and registry, which calls without schemas never ask. */
     private static final class WithoutRegistry implements HttpCaller, HttpApplication, RegistryImages {
@@ -137,7 +138,7 @@ final class SimulatedGateway {
 
     private static JsonAnswer parse(HttpReply reply) {
         try {
-            return new JsonAnswer(reply.status(), MAPPER.readTree(Utils.toArray(reply.body())));
+            return new JsonAnswer(reply.status(), MAPPER.readTree(Utils.toArray(reply.body())), reply.onDiscarded());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,8 @@
 package io.tidemark.broker.node;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.IntStream;
 import static io.tidemark.broker.node.RecordsNode.JSON;
 import static io.tidemark.broker.node.RecordsNode.ROOT;
 import static io.tidemark.broker.node.RecordsNode.texts;
@@ -186,6 +189,32 @@ class QueuesOverHttpTest {
         settle(ROOT, "ordered", "accept", retried.findValue("receipt").asText()).ok();
 
         assertThat(texts(waiting.get().ok())).containsExactly("a2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "key"})
+    void recordsThatDoNotFitIntoAReplyComeLaterAsTheirFirstDelivery(String ordering) throws Exception {
+        String name = "large-" + ordering;
+        createQueue(name, 1, 30_000);
+        configure(name, "share.ordering", ordering);
+        Map<String, Object> settings = node.clientSettings();
+        settings.putAll(Map.of("compression.type", "zstd", "batch.size", 16 << 20, "linger.ms", 30_000));
+        try (Producer<String, String> producer = new KafkaProducer<>(settings, new StringSerializer(),
+                new StringSerializer())) {
+            IntStream.range(0, 12)
+                    .mapToObj(each -> new ProducerRecord<>(name, "key " + each, "x".repeat(600_000)))
+                    .forEach(producer::send);
+        }
+
+        List<String> offsets = new ArrayList<>();
+        while (offsets.size() < 12) {
+            JsonNode reply = receive(ROOT, name, 20, PATIENT_MS).get().ok();
+            assertThat(reply.findValues("error")).isEmpty();
+            assertThat(reply.findValuesAsText("delivery_count")).containsOnly("1");
+            offsets.addAll(reply.findValuesAsText("offset"));
+        }
+
+        assertThat(offsets).isEqualTo(IntStream.range(0, 12).mapToObj(Integer::toString).toList());
     }
 
     private ShareGroupDescription describe(String group) throws Exception {

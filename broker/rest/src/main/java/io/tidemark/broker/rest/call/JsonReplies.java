@@ -91,6 +91,6 @@ public final class JsonReplies {
             return reply;
         Map<String, String> headers = new HashMap<>(reply.headers());
         headers.put(CONTENT_TYPE, V2_JSON);
-        return new HttpReply(reply.status(), headers, reply.body());
+        return reply.withHeaders(headers);
     }
 }

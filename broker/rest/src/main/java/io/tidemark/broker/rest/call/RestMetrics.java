@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 public final class RestMetrics implements MetricSource {
     /** What has happened to a record. */
     public enum RecordEvent {
-        WRITTEN, WRITE_FAILED, READ, RECEIVED, ACCEPTED, RELEASED, REJECTED, RENEWED, RECEIPT_FAILED
+        WRITTEN, WRITE_FAILED, READ, RECEIVED, ACCEPTED, RELEASED, REJECTED, RENEWED, RETURNED, RECEIPT_FAILED
     }
 
     private final Map<RecordEvent, LongAdder> records = new EnumMap<>(RecordEvent.class);

@@ -1,5 +1,6 @@
 package io.tidemark.broker.rest.client;
 
+import io.tidemark.replication.record.RecordBatch;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.tidemark.broker.net.link.BrokerLink;
@@ -128,7 +129,14 @@ public final class UserLink implements BrokerLink.Listener {
                     topic -> topic.partitions().forEach(each -> each.setRecords(copy(each.records()))));
         else if (response instanceof ShareFetchResponseData taken)
             taken.responses().forEach(
-                    topic -> topic.partitions().forEach(each -> each.setRecords(copy(each.records()))));
+                    topic -> topic.partitions().forEach(each -> each.setRecords(copyTaken(each.records()))));
+    }
+
+    /** Keeps only the header of a batch that is too large. Its records are locked, so the receiver must learn of them. */
+    private MemoryRecords copyTaken(@Nullable BaseRecords records) {
+        return copy(records instanceof MemoryRecords batch && batch.sizeInBytes() > maxFetchedBytes
+                ? MemoryRecords.readableRecords(batch.buffer().slice().limit(RecordBatch.HEADER_BYTES))
+                : records);
     }
 
     /** The records of a response are a part of its frame, which is released soon. */

@@ -52,32 +52,55 @@ public final class QueueRoutes {
         return call.variable("group");
     }
 
+    /** Each locked record either reaches the listener's socket, or goes back to its leader. */
     @SuppressWarnings("FutureReturnValueIgnored") // A gap that is not settled comes again when its lock expires.
     private CompletableFuture<Optional<HttpReply>> deliver(RestCall call, QueueBodies.ReceiveRequest request,
             TakenBatches taken) {
-        List<FetchedRecord> records = taken.decode();
-        List<Receipt> gaps = taken.gaps(records);
-        if (!gaps.isEmpty())
-            settlement(call, AcknowledgeType.GAP).run(gaps);
+        TakenBatches.Selection selection = taken.select();
+        if (!selection.gaps().isEmpty())
+            settlement(call, AcknowledgeType.GAP).run(selection.gaps());
+        returnUnsent(call, selection.surplus());
+        List<FetchedRecord> records = selection.records();
         if (records.isEmpty())
             return completedFuture(Optional.empty());
         gateway.metrics().count(RestMetrics.RecordEvent.RECEIVED, records.size());
+        Runnable undo = () -> returnUnsent(call, records.stream().map(taken::receipt).toList());
         RecordRenderer renderer = request.options().renderer(request.topic());
         return renderer.prepare(schemas, call, records)
-                .thenApplyAsync(_ -> Optional.of(JsonReplies.ok(json -> {
-                    json.writeStartObject();
-                    json.writeArrayFieldStart("records");
-                    for (FetchedRecord each : records) {
-                        json.writeStartObject();
-                        json.writeStringField("receipt", taken.receipt(each).encode(group(call)));
-                        json.writeNumberField("delivery_count", taken.deliveryCount(each));
-                        renderer.writeFields(json, each);
-                        json.writeEndObject();
-                    }
-                    json.writeEndArray();
-                    json.writeNumberField("lock_ms", taken.lockMs());
-                    json.writeEndObject();
-                })), gateway.workers());
+                .thenApplyAsync(_ -> Optional.of(render(call, renderer, taken, records).whenDiscarded(undo)),
+                        gateway.workers())
+                .whenComplete((_, failure) -> {
+                    if (failure != null)
+                        undo.run();
+                });
+    }
+
+    private static HttpReply render(RestCall call, RecordRenderer renderer, TakenBatches taken,
+            List<FetchedRecord> records) {
+        return JsonReplies.ok(json -> {
+            json.writeStartObject();
+            json.writeArrayFieldStart("records");
+            for (FetchedRecord each : records) {
+                json.writeStartObject();
+                json.writeStringField("receipt", taken.receipt(each).encode(group(call)));
+                json.writeNumberField("delivery_count", taken.deliveryCount(each));
+                renderer.writeFields(json, each);
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+            json.writeNumberField("lock_ms", taken.lockMs());
+            json.writeEndObject();
+        });
+    }
+
+    /** Ends the locks of records that the client does not get, without counting a delivery. Safe on any thread. */
+    @SuppressWarnings("FutureReturnValueIgnored") // If the leader cannot be reached, the locks expire.
+    private void returnUnsent(RestCall call, List<Receipt> receipts) {
+        if (receipts.isEmpty())
+            return;
+        Settlement settlement = settlement(call, AcknowledgeType.RETURN);
+        settlement.run(receipts).thenRun(() -> gateway.metrics().count(eventOf(AcknowledgeType.RETURN),
+                receipts.stream().filter(each -> settlement.errorOf(each) == null).count()));
     }
 
     private Settlement settlement(RestCall call, AcknowledgeType type) {
@@ -116,6 +139,7 @@ public final class QueueRoutes {
             case ACCEPT, GAP -> RestMetrics.RecordEvent.ACCEPTED;
             case RELEASE -> RestMetrics.RecordEvent.RELEASED;
             case REJECT -> RestMetrics.RecordEvent.REJECTED;
+            case RETURN -> RestMetrics.RecordEvent.RETURNED;
             case RENEW -> RestMetrics.RecordEvent.RENEWED;
         };
     }

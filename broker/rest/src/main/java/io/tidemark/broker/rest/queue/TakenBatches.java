@@ -1,5 +1,12 @@
 package io.tidemark.broker.rest.queue;
 
+import io.tidemark.broker.rest.call.RestError;
+import java.util.function.LongPredicate;
+import java.util.Map;
+import java.util.HashMap;
+import java.util.ArrayList;
+import java.nio.ByteBuffer;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import io.tidemark.broker.rest.read.BatchDecoder;
 import io.tidemark.broker.rest.read.FetchedRecord;
 import io.tidemark.replication.record.RecordBatch;
@@ -11,20 +18,66 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ShareFetchResponseData.AcquiredRecords;
 import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
 
-/** What a leader has locked for one call: batches, with the ranges of their records that belong to the lock. */
+/**
+ * What a leader has locked for one call: batches, with the ranges of their records that belong to the lock. Of a batch that is
+ * too large for the heap, there is only the header.
+ */
 record TakenBatches(Uuid topicId, long lockId, int lockMs, List<PartitionData> partitions) {
-    /** Returns the locked records. Too slow for the event loop. */
-    List<FetchedRecord> decode() {
+    /**
+     * What becomes of the locked offsets. Each is in one of the lists.
+     *
+     * @param records those for the reply
+     * @param gaps those without a record, since compaction has removed it from its batch
+     * @param surplus those for which the reply has no room
+     */
+    record Selection(List<FetchedRecord> records, List<Receipt> gaps, List<Receipt> surplus) {}
+
+    /** Decodes as many of the locked records as fit into a reply. Too slow for the event loop. */
+    Selection select() {
         BatchDecoder decoder = new BatchDecoder();
-        for (PartitionData partition : partitions) {
-            for (RecordBatch batch : BatchDecoder.batches(partition.records())) {
-                if (!batch.isControl())
-                    decoder.decode(partition.partitionIndex(), batch,
-                            offset -> deliveryCount(partition, offset) > 0,
-                            Integer.MAX_VALUE, Long.MAX_VALUE);
+        Map<Integer, Long> reached = new HashMap<>();
+        for (PartitionData each : partitions)
+            reached.put(each.partitionIndex(), decode(each, decoder));
+        Set<Receipt> found = decoder.records().stream().map(this::receipt).collect(Collectors.toSet());
+        List<Receipt> gaps = new ArrayList<>();
+        List<Receipt> surplus = new ArrayList<>();
+        for (Receipt each : receipts()) {
+            if (!found.contains(each))
+                (each.offset() < reached.getOrDefault(each.partition(), 0L) ? gaps : surplus).add(each);
+        }
+        return new Selection(decoder.records(), gaps, surplus);
+    }
+
+    /** Returns the offset below which the decoder has all locked records of a partition. */
+    private static long decode(PartitionData partition, BatchDecoder decoder) {
+        LongPredicate isLocked = offset -> deliveryCount(partition, offset) > 0;
+        ByteBuffer bytes = ((MemoryRecords) partition.records()).buffer().slice();
+        if (bytes.remaining() == RecordBatch.HEADER_BYTES) {
+            RecordBatch header = new RecordBatch().wrap(bytes, 0);
+            if (header.sizeInBytes() > RecordBatch.HEADER_BYTES)
+                return omit(partition, header, decoder, "The record's batch has " + header.sizeInBytes()
+                        + " bytes, which is more than this node's heap allows over HTTP; read it with a Kafka client.");
+        }
+        for (RecordBatch batch : BatchDecoder.batches(partition.records())) {
+            try {
+                long reached = batch.isControl() ? batch.nextOffset()
+                        : decoder.decode(partition.partitionIndex(), batch, isLocked, Integer.MAX_VALUE,
+                                BatchDecoder.MAX_DECODED_BYTES);
+                if (reached < batch.nextOffset())
+                    return reached;
+            } catch (RestError damaged) {
+                return omit(partition, batch, decoder, damaged.message());
             }
         }
-        return decoder.records();
+        return Long.MAX_VALUE;
+    }
+
+    /** Adds the locked records of a batch that cannot be read, without their content; returns its next offset. */
+    private static long omit(PartitionData partition, RecordBatch batch, BatchDecoder decoder, String why) {
+        lockedOffsets(partition).filter(each -> each >= batch.baseOffset() && each < batch.nextOffset())
+                .forEach(each -> decoder.addUnlessDecoded(
+                        FetchedRecord.omitted(partition.partitionIndex(), each, batch.maxTimestamp(), why)));
+        return batch.nextOffset();
     }
 
     int deliveryCount(FetchedRecord record) {
@@ -45,14 +98,14 @@ record TakenBatches(Uuid topicId, long lockId, int lockMs, List<PartitionData> p
         return new Receipt(topicId, record.partition(), record.offset(), lockId);
     }
 
-    /** Returns the locked offsets that have no record, since compaction has removed it from its batch. */
-    List<Receipt> gaps(List<FetchedRecord> records) {
-        Set<Receipt> found = records.stream().map(this::receipt).collect(Collectors.toSet());
-        return partitions.stream()
-                .flatMap(partition -> partition.acquiredRecords().stream()
-                        .flatMapToLong(
-                                range -> LongStream.rangeClosed(range.firstOffset(), range.lastOffset()))
-                        .mapToObj(offset -> new Receipt(topicId, partition.partitionIndex(), offset, lockId)))
-                .filter(each -> !found.contains(each)).toList();
+    /** Returns those of all locked offsets. */
+    List<Receipt> receipts() {
+        return partitions.stream().flatMap(partition -> lockedOffsets(partition)
+                .mapToObj(offset -> new Receipt(topicId, partition.partitionIndex(), offset, lockId))).toList();
+    }
+
+    private static LongStream lockedOffsets(PartitionData partition) {
+        return partition.acquiredRecords().stream()
+                .flatMapToLong(range -> LongStream.rangeClosed(range.firstOffset(), range.lastOffset()));
     }
 }

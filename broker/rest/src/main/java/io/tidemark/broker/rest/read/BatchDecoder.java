@@ -19,10 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Decodes the records of one reply from fetched batches, and bounds their size. Owned by one thread. */
 public final class BatchDecoder {
-    /** The most that the records of a reply take once they are decompressed. Those beyond it are omitted. */
+    /** The most that the records of a reply take once they are decompressed. A larger record is omitted. */
     public static final int MAX_DECODED_BYTES = 4 << 20;
     /** What a header counts beside its content, since it becomes several objects. */
     private static final long BYTES_PER_HEADER = 64;
+
+    private static final String TOO_LARGE = "The record has more than " + MAX_DECODED_BYTES
+            + " bytes, which is the limit over HTTP; read it with a Kafka client.";
 
     private final List<FetchedRecord> records = new ArrayList<>();
     private long bytes;
@@ -62,7 +65,11 @@ public final class BatchDecoder {
                     if (records.size() >= maxRecords
                             || (!records.isEmpty() && bytes + in.remaining() > maxBytes))
                         return offset;
-                    records.add(read(partition, offset, in));
+                    FetchedRecord record = read(partition, offset, in);
+                    // It may fit into a reply of its own.
+                    if (record.omission() != null && bytes > 0)
+                        return offset;
+                    records.add(record);
                 }
                 in.skipRemaining();
             }
@@ -72,9 +79,15 @@ public final class BatchDecoder {
         }
     }
 
+    /** Adds a record of a batch that cannot be read, unless it came before the damage. */
+    public void addUnlessDecoded(FetchedRecord omitted) {
+        if (records.isEmpty() || records.getLast().partition() != omitted.partition()
+                || records.getLast().offset() < omitted.offset())
+            records.add(omitted);
+    }
+
     private FetchedRecord read(int partition, long offset, RecordInput in) throws IOException {
-        FetchedRecord omitted = new FetchedRecord(partition, offset, in.timestampMs(), null, null, List.of(),
-                true);
+        FetchedRecord omitted = FetchedRecord.omitted(partition, offset, in.timestampMs(), TOO_LARGE);
         long total = bytes + in.remaining();
         if (total > MAX_DECODED_BYTES)
             return omitted;
@@ -90,7 +103,7 @@ public final class BatchDecoder {
                     new String(Objects.requireNonNullElse(field(in), new byte[0]), StandardCharsets.UTF_8),
                     field(in)));
         bytes = total;
-        return new FetchedRecord(partition, offset, in.timestampMs(), key, value, headers, false);
+        return new FetchedRecord(partition, offset, in.timestampMs(), key, value, headers, null);
     }
 
     @SuppressWarnings("ByteBufferBackingArray") // The buffer wraps a whole array of its own.

@@ -66,9 +66,8 @@ public final class RecordRenderer {
         json.writeNumberField("partition", record.partition());
         json.writeNumberField("offset", record.offset());
         json.writeStringField("timestamp", Instant.ofEpochMilli(record.timestampMs()).toString());
-        if (record.isOmitted()) {
-            json.writeStringField("error", "Its content is left out, since a reply has at most "
-                    + BatchDecoder.MAX_DECODED_BYTES + " bytes of records.");
+        if (record.omission() != null) {
+            json.writeStringField("error", record.omission());
             return;
         }
         for (RenderedPart each : parts)

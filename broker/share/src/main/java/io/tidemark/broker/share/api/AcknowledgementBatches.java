@@ -74,7 +74,7 @@ final class AcknowledgementBatches {
     }
 
     private void add(long first, long last, byte type) {
-        if (type < 0 || type >= TYPES.length || (TYPES[type] == AcknowledgeType.RENEW && !mayRenew))
+        if (type < 0 || type > AcknowledgeType.RENEW.ordinal() || (TYPES[type] == AcknowledgeType.RENEW && !mayRenew))
             error = Errors.INVALID_REQUEST;
         else
             all.add(new Acknowledgement(first, last, TYPES[type]));

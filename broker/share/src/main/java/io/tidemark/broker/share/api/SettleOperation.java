@@ -30,7 +30,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/** Accepts, releases, rejects or renews records of a {@link DetachedFetch}, each with a result of its own. Thread-safe. */
+/** Acknowledges records of a {@link DetachedFetch}, each with a result of its own. Thread-safe. */
 record SettleOperation(SharePartitions partitions) {
     private record LockOfPartition(int partition, long lockId) {
         static LockOfPartition of(LockedRecord record) {

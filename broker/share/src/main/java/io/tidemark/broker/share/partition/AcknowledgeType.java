@@ -11,5 +11,7 @@ public enum AcknowledgeType {
     /** Nobody can process it. */
     REJECT,
     /** The consumer needs more time (KIP-1222). */
-    RENEW
+    RENEW,
+    /** The HTTP gateway has not passed it on, so this delivery does not count. Kafka's protocol lacks this type. */
+    RETURN
 }

@@ -24,7 +24,8 @@ import org.apache.kafka.common.protocol.Errors;
  *      +--release, expiry-+  +--------> ARCHIVING --written to the dead-letter topic--> ARCHIVED
  * </pre>
  *
- * <p>A released record may be BACKING_OFF before it is available again. {@link RecordAdmission} decides which available records
+ * <p>A returned record is available at once, as if it had not been acquired. A released one may be BACKING_OFF first.
+ * {@link RecordAdmission} decides which available records
  * are ready for delivery, and limits the undecided ones. Those that are decided in between are few runs.
  */
 final class InFlightRecords {
@@ -276,6 +277,7 @@ final class InFlightRecords {
             case GAP -> end(run, Phase.ARCHIVED);
             case REJECT -> giveUp(run, true, rules);
             case RELEASE -> release(run, nowMs, rules);
+            case RETURN -> runs.put(run.held(run.condition().returned()));
             case RENEW -> hold(run, run.condition().renewed(nowMs + rules.lockMs()));
         }
     }

@@ -59,6 +59,12 @@ public record RecordCondition(Phase phase, int deliveryCount, long owner, long s
                         firstDeliverySize, false);
     }
 
+    /** Returns the condition before {@link #acquired}. Both are stored alike, so this change needs no write. */
+    RecordCondition returned() {
+        return deliveryCount == 1 ? NEW
+                : new RecordCondition(Phase.AVAILABLE, deliveryCount - 1, 0, 0, 0, firstDeliverySize, false);
+    }
+
     RecordCondition resumed() {
         return new RecordCondition(Phase.AVAILABLE, deliveryCount, 0, 0, 0, firstDeliverySize, false);
     }

@@ -137,6 +137,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         requireDecoded(request);
         declaredCharset = HttpUtil.getCharset(request, StandardCharsets.UTF_8);
         head = Optional.of(RequestHead.of(request));
+        head.get().checkBody(HttpUtil.getContentLength(request, 0L));
         CompletableFuture<AdmittedRequest> admission = service.admit(head.get(), request, channel, client);
         enter(new State.Authenticating());
         admission.whenComplete((admitted, failure) -> {

@@ -3,7 +3,6 @@ package io.tidemark.broker.http;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -29,23 +28,26 @@ public record RequestHead(String method, List<String> path, Map<String, List<Str
             throw new HttpRefusal(HttpResponseStatus.BAD_REQUEST, "The path must begin with a slash.");
         if (request.headers().getAll("host").size() > 1)
             throw new HttpRefusal(HttpResponseStatus.BAD_REQUEST, "A request may have only one header Host.");
-        if (HttpUtil.getContentLength(request, 0L) > HttpLimits.MAX_BODY_BYTES)
-            throw HttpRefusal.bodyTooLarge();
         Map<String, String> headers = new HashMap<>();
         request.headers()
                 .forEach(each -> headers.merge(each.getKey().toLowerCase(Locale.ROOT), each.getValue(),
                         (first, next) -> first + "," + next));
         headers.remove("authorization");
-        allowOnly(headers, "transfer-encoding", "chunked", HttpResponseStatus.NOT_IMPLEMENTED);
-        allowOnly(headers, "content-encoding", "identity", HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE);
-        allowOnly(headers, "expect", "100-continue", HttpResponseStatus.EXPECTATION_FAILED);
         HttpMethod method = request.method().equals(HttpMethod.HEAD) ? HttpMethod.GET : request.method();
         return new RequestHead(method.name(), segments(target.group(1)), parameters(target.group(2)),
                 Map.copyOf(headers));
     }
 
-    private static void allowOnly(Map<String, String> headers, String name, String value,
-            HttpResponseStatus otherwise) throws HttpRefusal {
+    /** Refuses a body that cannot be read. The path is known by now, so the refusal has the format of its application. */
+    void checkBody(long declaredBytes) throws HttpRefusal {
+        if (declaredBytes > HttpLimits.MAX_BODY_BYTES)
+            throw HttpRefusal.bodyTooLarge();
+        allowOnly("transfer-encoding", "chunked", HttpResponseStatus.NOT_IMPLEMENTED);
+        allowOnly("content-encoding", "identity", HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE);
+        allowOnly("expect", "100-continue", HttpResponseStatus.EXPECTATION_FAILED);
+    }
+
+    private void allowOnly(String name, String value, HttpResponseStatus otherwise) throws HttpRefusal {
         if (!headers.getOrDefault(name, value).equalsIgnoreCase(value))
             throw new HttpRefusal(otherwise, "The header " + name + " must be " + value + ", or absent.");
     }

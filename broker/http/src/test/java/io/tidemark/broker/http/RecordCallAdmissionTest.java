@@ -65,6 +65,13 @@ class RecordCallAdmissionTest {
     }
 
     @Test
+    void aBodyThatCannotBeReadIsRefusedInTheFormatOfRecords() throws Exception {
+        for (String header : List.of("Content-Length: 5000000", "Content-Encoding: gzip"))
+            assertThat(node.connect().send("POST /records HTTP/1.1\n" + header + "\n\n").read().body())
+                    .startsWith("records refused");
+    }
+
+    @Test
     void onlyAListedOriginIsServedAndMayReadTheReply() throws Exception {
         String allowed = "Origin: " + FakeRecords.ALLOWED_ORIGIN;
 

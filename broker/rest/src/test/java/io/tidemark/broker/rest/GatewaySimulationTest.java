@@ -267,6 +267,20 @@ class GatewaySimulationTest {
     }
 
     @Test
+    void aReceiveWaitsTenSecondsForACoordinator() {
+        GatewayWorld world = new GatewayWorld(1);
+        world.isWriting = false;
+        world.brokers.hasCoordinator = false;
+        CompletableFuture<JsonAnswer> call = world.receive(1, 1_000);
+
+        world.scheduler.runForMs(9_000, MAX_STEPS);
+        assertThat(call).isNotDone();
+        world.scheduler.runForMs(1_500, MAX_STEPS);
+
+        assertThat(call).isCompletedWithValueMatching(answer -> answer.status() == 503);
+    }
+
+    @Test
     void aLeaderOfAnEarlierReleaseIsNamed() {
         GatewayWorld world = new GatewayWorld(1);
         world.isWriting = false;

@@ -90,6 +90,7 @@ final class ModelBrokers implements LinkDialer {
     final List<ModelLink> links = new ArrayList<>();
     /** Whether the brokers answer a detached fetch as an earlier release does. */
     boolean isEarlierRelease;
+    boolean hasCoordinator = true;
     private final int[] leaders = IntStream.range(0, PARTITIONS).map(each -> each % BROKERS).toArray();
     private final Shard loop;
     private final Clock clock;
@@ -202,7 +203,7 @@ final class ModelBrokers implements LinkDialer {
         private ApiMessage serve(ApiMessage request) {
             return switch (request) {
                 case MetadataRequestData _ -> metadata();
-                case FindCoordinatorRequestData _ -> new FindCoordinatorResponseData().setNodeId(1);
+                case FindCoordinatorRequestData _ -> new FindCoordinatorResponseData().setNodeId(1).setErrorCode((hasCoordinator ? Errors.NONE : Errors.COORDINATOR_NOT_AVAILABLE).code());
                 case ShareGroupHeartbeatRequestData heartbeat -> heartbeat(heartbeat);
                 case ProduceRequestData produce -> produce(produce);
                 case FetchRequestData fetch -> fetch(fetch.topics().getFirst().partitions().getFirst());

@@ -1,5 +1,6 @@
 package io.tidemark.broker.rest.queue;
 
+import io.tidemark.common.port.Shard;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.tidemark.broker.http.HttpReply;
@@ -38,18 +39,30 @@ final class QueueReceivers {
 
     /** Returns the reply with the records that a call gets; empty if it gets none. Safe on any thread. */
     CompletableFuture<Optional<HttpReply>> receive(String group, TopicQuery topic, PendingReceive call) {
-        return gateway.retrying(topic, CompletableFuture::completedFuture)
-                .thenCompose(
-                        route -> gateway.onLoop(() -> receive(new ReceiverKey(group, topic), route, call)));
+        long joinDeadlineMs = gateway.nowMs() + Gateway.RETRY_TIMEOUT_MS;
+        return gateway.retrying(topic, CompletableFuture::completedFuture).thenCompose(route -> gateway
+                .onLoop(() -> receive(new ReceiverKey(group, topic), route, call, joinDeadlineMs)));
     }
 
     private CompletableFuture<Optional<HttpReply>> receive(ReceiverKey key, TopicRoute route,
-            PendingReceive call) {
-        return join(key.topic().user(), new TopicOfGroup(key.group(), route.name())).thenCompose(member -> {
+            PendingReceive call, long joinDeadlineMs) {
+        TopicOfGroup subscription = new TopicOfGroup(key.group(), route.name());
+        return until(joinDeadlineMs, join(key.topic().user(), subscription)).thenCompose(member -> {
             gateway.loop().requireOwner(this);
             receiver(key, member).receive(call, member, route);
             return call.result();
         });
+    }
+
+    /** Ends the wait of one call. The member goes on joining, for the next one. */
+    private CompletableFuture<QueueMember> until(long deadlineMs, CompletableFuture<QueueMember> joining) {
+        if (joining.isDone())
+            return joining;
+        CompletableFuture<QueueMember> wait = joining.copy();
+        Shard.Timer timeout = gateway.loop().schedule(deadlineMs - gateway.nowMs(),
+                () -> wait.completeExceptionally(RestError.unavailable(
+                        "The group's coordinator is unavailable, or has not prepared the topic yet; try again.")));
+        return wait.whenComplete((_, _) -> timeout.cancel());
     }
 
     /** Users share a member, but not the failure of one of them to join. Leaders check the rights of each. */

@@ -66,6 +66,7 @@ class GatewaySimulationTest {
                     .thenApply(answer -> {
                         assertThat(scheduler.clock().monotonicMs() - startMs).isLessThan(MAX_CALL_MS);
                         assertThat(answer.status()).as("%s", answer).isIn(200, 409, 429, 503, 504);
+                        assertThat(answer.body().path("message").asText()).doesNotContain("Exception");
                         return answer;
                     });
         }
@@ -281,6 +282,16 @@ class GatewaySimulationTest {
     }
 
     @Test
+    void aMisspelledParameterOfAReadIsRefused() {
+        GatewayWorld world = new GatewayWorld(1);
+
+        JsonAnswer answer = world.await(world.nodes.getFirst().call("/topics/jobs/partitions/0/records?ofset=1", ""));
+
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.body().path("message").asText()).contains("'ofset'");
+    }
+
+    @Test
     void aLeaderOfAnEarlierReleaseIsNamed() {
         GatewayWorld world = new GatewayWorld(1);
         world.isWriting = false;
@@ -317,6 +328,8 @@ class GatewaySimulationTest {
         assertThat(described)
                 .containsExactlyInAnyOrderElementsOf(routes.stream().map(RestRoute::toString).toList());
         assertThat(routes).allMatch(each -> RestService.ROOTS.contains(each.pattern().getFirst()));
+        assertThat(file.at("/components/schemas").findValues("default"))
+                .as("defaults, whose fields openapi-typescript makes required").isEmpty();
         assertThat(file.findValuesAsText("$ref"))
                 .noneMatch(each -> file.at(each.substring(1)).isMissingNode());
         assertThat(Stream.of("max_records", "max_bytes", "timeout")

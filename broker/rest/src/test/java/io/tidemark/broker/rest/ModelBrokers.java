@@ -111,7 +111,7 @@ final class ModelBrokers implements LinkDialer {
         } else if (!links.isEmpty()) {
             ModelLink broken = links.get(random.nextInt(links.size()));
             broken.close();
-            broken.listener.onClosed("a fault");
+            broken.listener.onClosed("java.io.IOException: Connection reset");
         }
     }
 

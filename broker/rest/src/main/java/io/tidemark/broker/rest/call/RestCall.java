@@ -45,6 +45,15 @@ public record RestCall(Delegation user, RecordCall http, Map<String, String> var
         return http.body();
     }
 
+    /** Refuses other parameters, since a misspelled one would silently have its default. */
+    public void allowOnly(List<String> parameters) {
+        for (String each : http.head().query().keySet()) {
+            if (!parameters.contains(each))
+                throw RestError.malformed("The parameter '" + each + "' is unknown; there are "
+                        + String.join(", ", parameters) + ".");
+        }
+    }
+
     public Optional<String> parameter(String name) {
         return http.head().query().getOrDefault(name, List.of()).stream().findFirst();
     }

@@ -25,6 +25,6 @@ public record TopicQuery(Delegation user, @Nullable String name, Uuid id) {
 
     @Override
     public String toString() {
-        return "topic " + (name == null ? id : name);
+        return "topic " + (name == null ? "with the id " + id : name);
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.rest.client;
 
+import java.util.regex.Pattern;
 import io.tidemark.replication.record.RecordBatch;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class UserLink implements BrokerLink.Listener {
     /** How long a broker may take to respond. Requests that wait there have shorter timeouts of their own. */
     private static final int RESPONSE_TIMEOUT_MS = 20_000;
+    /** A link words its failures for the log. An HTTP client has no use for this part. */
+    private static final Pattern EXCEPTION_CLASS = Pattern.compile("^[\\w.$]+Exception: ");
 
     private record LinkCall(short version, ApiMessage request, CompletableFuture<ApiMessage> response,
             Shard.Timer timeout) {}
@@ -152,7 +155,8 @@ public final class UserLink implements BrokerLink.Listener {
 
     @Override
     public void onClosed(String why) {
-        end(RestError.unavailable("The connection to broker " + broker + " has failed: " + why + "."));
+        end(RestError.unavailable("The connection to broker " + broker + " has failed: "
+                + EXCEPTION_CLASS.matcher(why).replaceFirst("") + "."));
     }
 
     public void close() {

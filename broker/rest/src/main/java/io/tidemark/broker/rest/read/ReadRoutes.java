@@ -1,5 +1,6 @@
 package io.tidemark.broker.rest.read;
 
+import java.util.List;
 import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestCall;
@@ -11,6 +12,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** The routes that read a partition. Called on the workers. */
 public final class ReadRoutes {
+    private static final List<String> PARAMETERS = List.of("offset", "timeout", "max_records", "max_bytes",
+            "format", "key_format", "isolation_level");
+
     private final Gateway gateway;
     private final SchemaAccess schemas;
     private final TailWatches tails = new TailWatches();
@@ -33,6 +37,7 @@ public final class ReadRoutes {
     }
 
     public CompletableFuture<HttpReply> records(RestCall call) {
+        call.allowOnly(PARAMETERS);
         PartitionRequests source = source(call, isCommitted(call));
         ReadOptions options = ReadOptions.of(call);
         CompletableFuture<PartitionReader> reader = source.resolve(position(call))

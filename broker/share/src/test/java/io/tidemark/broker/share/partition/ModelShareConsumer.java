@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class ModelShareConsumer {
     private static final List<AcknowledgeType> FAULTY = List.of(AcknowledgeType.ACCEPT,
             AcknowledgeType.ACCEPT, AcknowledgeType.ACCEPT, AcknowledgeType.RELEASE,
-            AcknowledgeType.REJECT, AcknowledgeType.RENEW);
+            AcknowledgeType.REJECT, AcknowledgeType.RENEW, AcknowledgeType.RETURN);
 
     private final SharePartitionWorld world;
     private final SeededRandomness random;

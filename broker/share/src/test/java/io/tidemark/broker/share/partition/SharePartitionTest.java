@@ -104,6 +104,25 @@ class SharePartitionTest implements ShareGroupRules {
         return sizes;
     }
 
+    @Test
+    void aReturnedRecordKeepsItsDeliveriesAlsoTheLastOne() {
+        open(1, 1);
+
+        for (int delivery = 1; delivery <= deliveryLimit; delivery++) {
+            for (int i = 0; i < 3; i++) {
+                assertThat(take(ALL)).containsExactly(new AcquiredRange(0, 0, delivery));
+                assertThat(acknowledge(0, 0, AcknowledgeType.RETURN)).isEqualTo(Errors.NONE);
+            }
+            assertThat(store.state(ID).batches().stream().mapToInt(each -> each.deliveryCount()).sum())
+                    .isEqualTo(delivery - 1);
+            assertThat(letters).isEmpty();
+            take(ALL);
+            acknowledge(0, 0, RELEASE);
+        }
+
+        assertThat(letters).hasSize(1);
+    }
+
     // ---- records that crash their consumer
 
     @ParameterizedTest

@@ -156,6 +156,11 @@ class RecordsOverHttpTest {
         node.post(ROOT, "/topics/orders", AVRO,
                 "{\"value_schema_id\":" + id + ",\"records\":[{\"value\":{}}]}")
                 .assertFails(422, "42203");
+        node.post(ROOT, "/topics/orders", "application/vnd.kafka.protobuf.v2+json",
+                "{\"value_schema_id\":" + id + ",\"records\":[{\"value\":{\"id\":3}}]}")
+                .assertFails(422, "has the type AVRO, not PROTOBUF");
+        node.post(ROOT, v3("orders"), JSON, "{\"value\":{\"type\":\"JSONSCHEMA\",\"data\":{\"id\":3}}}")
+                .assertFails(422, "has the type AVRO, not JSON");
         node.post(ROOT, "/topics/orders", V2_JSON, "{\"records\":[{\"value\":{}}]}").assertFails(422,
                 "INVALID_RECORD");
 

@@ -1,5 +1,8 @@
 package io.tidemark.broker.rest.write;
 
+import io.tidemark.broker.rest.call.RestError;
+import org.jspecify.annotations.Nullable;
+import io.tidemark.common.schema.SchemaType;
 import io.tidemark.broker.rest.call.JsonSlice;
 import io.tidemark.broker.rest.schema.SchemaQuery;
 import io.tidemark.broker.rest.schema.UsableSchema;
@@ -15,14 +18,22 @@ sealed interface FieldEncoding {
         BINARY, JSON, STRING
     }
 
-    record BySchema(SchemaQuery query) implements FieldEncoding {}
+    /** @param type the one that the request names; null if it names none */
+    record BySchema(SchemaQuery query, @Nullable SchemaType type) implements FieldEncoding {
+        private UsableSchema check(UsableSchema found) {
+            if (type != null && type != found.type())
+                throw new RestError(422, 42205,
+                        "schema " + found.id() + " has the type " + found.type() + ", not " + type + ".");
+            return found;
+        }
+    }
 
     default ByteBuffer encode(JsonSlice data, Map<SchemaQuery, UsableSchema> schemas) {
         return switch (this) {
             case Schemaless.BINARY -> data.base64();
             case Schemaless.JSON -> data.raw();
             case Schemaless.STRING -> data.utf8();
-            case BySchema(SchemaQuery query) -> Objects.requireNonNull(schemas.get(query))
+            case BySchema named -> named.check(Objects.requireNonNull(schemas.get(named.query())))
                     .encode(StandardCharsets.UTF_8.decode(data.raw()).toString());
         };
     }

@@ -38,7 +38,7 @@ record SubmittedRecord(int partition, long timestampMs, @Nullable SubmittedField
     }
 
     private static void addSchema(@Nullable SubmittedField field, Set<SchemaQuery> queries) {
-        if (field != null && field.encoding() instanceof FieldEncoding.BySchema(SchemaQuery query))
+        if (field != null && field.encoding() instanceof FieldEncoding.BySchema(SchemaQuery query, _))
             queries.add(query);
     }
 

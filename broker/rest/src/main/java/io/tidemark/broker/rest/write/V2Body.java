@@ -66,11 +66,11 @@ final class V2Body {
         private FieldEncoding bySchema(SchemaType type) {
             String subject = topic + "-" + part;
             if (id > 0)
-                return new FieldEncoding.BySchema(SchemaQuery.byId(id, subject));
+                return new FieldEncoding.BySchema(SchemaQuery.byId(id, subject), type);
             if (text == null)
                 throw new RestError(422, missingCode,
                         "Records with a %1$s need %1$s_schema or %1$s_schema_id.".formatted(part));
-            return new FieldEncoding.BySchema(SchemaQuery.registering(subject, type, text));
+            return new FieldEncoding.BySchema(SchemaQuery.registering(subject, type, text), type);
         }
     }
 

@@ -95,7 +95,8 @@ final class V3Body {
         private FieldEncoding encoding(JsonBody json) {
             return switch (type) {
                 case "BINARY", "JSON", "STRING" -> schemaless(json);
-                case "", "AVRO", "PROTOBUF", "JSONSCHEMA" -> new FieldEncoding.BySchema(query(json));
+                case "" -> new FieldEncoding.BySchema(query(json), null);
+                case "AVRO", "PROTOBUF", "JSONSCHEMA" -> new FieldEncoding.BySchema(query(json), schemaType());
                 default ->
                     throw json.invalid("needs the type JSON, STRING, BINARY, AVRO, PROTOBUF or JSONSCHEMA");
             };
@@ -118,8 +119,11 @@ final class V3Body {
                         schemaVersion > 0 ? Integer.toString(schemaVersion) : "latest");
             if (type.isEmpty())
                 throw json.invalid("has a schema, and so needs the type AVRO, PROTOBUF or JSONSCHEMA");
-            return SchemaQuery.registering(named,
-                    type.equals("JSONSCHEMA") ? SchemaType.JSON : SchemaType.valueOf(type), schema);
+            return SchemaQuery.registering(named, schemaType(), schema);
+        }
+
+        private SchemaType schemaType() {
+            return type.equals("JSONSCHEMA") ? SchemaType.JSON : SchemaType.valueOf(type);
         }
     }
 }

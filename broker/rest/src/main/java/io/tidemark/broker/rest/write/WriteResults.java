@@ -50,7 +50,7 @@ record WriteResults(List<SubmittedRecord> submitted, Map<SchemaQuery, UsableSche
     }
 
     private @Nullable UsableSchema schemaOf(@Nullable SubmittedField field) {
-        return field != null && field.encoding() instanceof FieldEncoding.BySchema(SchemaQuery query)
+        return field != null && field.encoding() instanceof FieldEncoding.BySchema(SchemaQuery query, _)
                 ? schemas.get(query) : null;
     }
 

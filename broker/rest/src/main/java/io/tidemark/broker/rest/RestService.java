@@ -1,5 +1,8 @@
 package io.tidemark.broker.rest;
 
+import io.tidemark.common.config.key.ListenerKeys;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -30,6 +33,8 @@ public final class RestService implements BrokerService {
     static final Set<String> ROOTS = Set.of("topics", "queues", "brokers", "consumers", "v3", "kafka",
             "openapi.json");
 
+    private static final Logger LOG = LoggerFactory.getLogger(RestService.class);
+
     private final BrokerContext context;
     private final Function<String, RestApplication> factory;
     private final boolean isEnabled;
@@ -41,6 +46,8 @@ public final class RestService implements BrokerService {
     public RestService(BrokerContext context, LinkEnvironment node, ValueSchemas schemas, long heapBytes) {
         this.context = context;
         isEnabled = context.config().get(RestKeys.HTTP_RECORDS_ENABLE);
+        if (isEnabled && context.config().get(ListenerKeys.HTTP_LISTENER).isEmpty())
+            LOG.warn("http.records.enable has no effect: set http.listener too, such as http://:8081");
         origins = context.config().get(RestKeys.HTTP_RECORDS_ALLOWED_ORIGINS);
         factory = listener -> new RestApplication(node, listener, schemas, metrics,
                 context.replicas().shards().size(),

@@ -1,11 +1,9 @@
 package io.tidemark.broker.http;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.CompletableFuture;
-import java.nio.ByteBuffer;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,12 +106,14 @@ class RecordCallAdmissionTest {
         RawHttpClient unread = node.connect().send(LATER);
         AtomicInteger discarded = new AtomicInteger();
         node.records.calls.take().reply().complete(
-                new HttpReply(200, Map.of(), ByteBuffer.allocate(32 << 20)).whenDiscarded(discarded::incrementAndGet));
+                new HttpReply(200, Map.of(), ByteBuffer.allocate(32 << 20))
+                        .whenDiscarded(discarded::incrementAndGet));
         assertThat(unread.readHead()).contains(" 200 ");
         RawHttpClient refused = node.connect().send(LATER);
 
         node.records.calls.take().reply().complete(
-                new HttpReply(200, Map.of(), ByteBuffer.allocate(300_000)).whenDiscarded(discarded::incrementAndGet));
+                new HttpReply(200, Map.of(), ByteBuffer.allocate(300_000))
+                        .whenDiscarded(discarded::incrementAndGet));
 
         assertThat(refused.read().status()).isEqualTo(503);
         assertThat(discarded).hasValue(1);

@@ -1,8 +1,5 @@
 package io.tidemark.broker.rest;
 
-import io.tidemark.common.config.key.ListenerKeys;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -19,6 +16,7 @@ import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.call.RestMetrics;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
 import java.util.List;
@@ -26,6 +24,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Joins records over HTTP to a broker. It has no thread, and loads none of its routes, until the first call. */
 public final class RestService implements BrokerService {

@@ -285,7 +285,8 @@ class GatewaySimulationTest {
     void aMisspelledParameterOfAReadIsRefused() {
         GatewayWorld world = new GatewayWorld(1);
 
-        JsonAnswer answer = world.await(world.nodes.getFirst().call("/topics/jobs/partitions/0/records?ofset=1", ""));
+        JsonAnswer answer = world
+                .await(world.nodes.getFirst().call("/topics/jobs/partitions/0/records?ofset=1", ""));
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.body().path("message").asText()).contains("'ofset'");

@@ -203,7 +203,9 @@ final class ModelBrokers implements LinkDialer {
         private ApiMessage serve(ApiMessage request) {
             return switch (request) {
                 case MetadataRequestData _ -> metadata();
-                case FindCoordinatorRequestData _ -> new FindCoordinatorResponseData().setNodeId(1).setErrorCode((hasCoordinator ? Errors.NONE : Errors.COORDINATOR_NOT_AVAILABLE).code());
+                case FindCoordinatorRequestData _ ->
+                    new FindCoordinatorResponseData().setNodeId(1).setErrorCode(
+                            (hasCoordinator ? Errors.NONE : Errors.COORDINATOR_NOT_AVAILABLE).code());
                 case ShareGroupHeartbeatRequestData heartbeat -> heartbeat(heartbeat);
                 case ProduceRequestData produce -> produce(produce);
                 case FetchRequestData fetch -> fetch(fetch.topics().getFirst().partitions().getFirst());

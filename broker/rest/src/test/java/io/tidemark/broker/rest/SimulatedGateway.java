@@ -138,7 +138,8 @@ final class SimulatedGateway {
 
     private static JsonAnswer parse(HttpReply reply) {
         try {
-            return new JsonAnswer(reply.status(), MAPPER.readTree(Utils.toArray(reply.body())), reply.onDiscarded());
+            return new JsonAnswer(reply.status(), MAPPER.readTree(Utils.toArray(reply.body())),
+                    reply.onDiscarded());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,8 +1,5 @@
 package io.tidemark.broker.node;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.IntStream;
 import static io.tidemark.broker.node.RecordsNode.JSON;
 import static io.tidemark.broker.node.RecordsNode.ROOT;
 import static io.tidemark.broker.node.RecordsNode.texts;
@@ -21,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -31,6 +30,7 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
@@ -43,6 +43,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Receives and settles over HTTP on a real node. Each test has a group with the name of its topic. */
 @Timeout(60)
@@ -201,9 +203,12 @@ class QueuesOverHttpTest {
         settings.putAll(Map.of("compression.type", "zstd", "batch.size", 16 << 20, "linger.ms", 30_000));
         try (Producer<String, String> producer = new KafkaProducer<>(settings, new StringSerializer(),
                 new StringSerializer())) {
-            IntStream.range(0, 12)
-                    .mapToObj(each -> new ProducerRecord<>(name, "key " + each, "x".repeat(600_000)))
-                    .forEach(producer::send);
+            List<Future<RecordMetadata>> sent = IntStream.range(0, 12)
+                    .mapToObj(each -> producer
+                            .send(new ProducerRecord<>(name, "key " + each, "x".repeat(600_000))))
+                    .toList();
+            producer.flush();
+            sent.getLast().get();
         }
 
         List<String> offsets = new ArrayList<>();

@@ -1,7 +1,5 @@
 package io.tidemark.broker.rest.client;
 
-import java.util.regex.Pattern;
-import io.tidemark.replication.record.RecordBatch;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.tidemark.broker.net.link.BrokerLink;
@@ -14,12 +12,14 @@ import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.StatusParts;
 import io.tidemark.common.wire.NodeStatusBody;
+import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;

@@ -1,6 +1,5 @@
 package io.tidemark.broker.rest.queue;
 
-import io.tidemark.common.port.Shard;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.tidemark.broker.http.HttpReply;
@@ -9,6 +8,7 @@ import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.rest.client.TopicQuery;
 import io.tidemark.broker.rest.client.TopicRoute;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.Delegation;
 import java.util.HashMap;
 import java.util.List;

@@ -1,22 +1,22 @@
 package io.tidemark.broker.rest.queue;
 
 import io.tidemark.broker.rest.call.RestError;
-import java.util.function.LongPredicate;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import io.tidemark.broker.rest.read.BatchDecoder;
 import io.tidemark.broker.rest.read.FetchedRecord;
 import io.tidemark.replication.record.RecordBatch;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ShareFetchResponseData.AcquiredRecords;
 import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
  * What a leader has locked for one call: batches, with the ranges of their records that belong to the lock. Of a batch that is
@@ -101,7 +101,8 @@ record TakenBatches(Uuid topicId, long lockId, int lockMs, List<PartitionData> p
     /** Returns those of all locked offsets. */
     List<Receipt> receipts() {
         return partitions.stream().flatMap(partition -> lockedOffsets(partition)
-                .mapToObj(offset -> new Receipt(topicId, partition.partitionIndex(), offset, lockId))).toList();
+                .mapToObj(offset -> new Receipt(topicId, partition.partitionIndex(), offset, lockId)))
+                .toList();
     }
 
     private static LongStream lockedOffsets(PartitionData partition) {

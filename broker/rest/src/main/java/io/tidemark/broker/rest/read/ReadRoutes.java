@@ -1,6 +1,5 @@
 package io.tidemark.broker.rest.read;
 
-import java.util.List;
 import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestCall;
@@ -8,6 +7,7 @@ import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.rest.client.TopicQuery;
 import io.tidemark.broker.rest.schema.SchemaAccess;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The routes that read a partition. Called on the workers. */

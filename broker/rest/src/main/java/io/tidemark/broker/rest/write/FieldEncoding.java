@@ -1,15 +1,15 @@
 package io.tidemark.broker.rest.write;
 
-import io.tidemark.broker.rest.call.RestError;
-import org.jspecify.annotations.Nullable;
-import io.tidemark.common.schema.SchemaType;
 import io.tidemark.broker.rest.call.JsonSlice;
+import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.schema.SchemaQuery;
 import io.tidemark.broker.rest.schema.UsableSchema;
+import io.tidemark.common.schema.SchemaType;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** How the data of a key or a value becomes its bytes. */
 sealed interface FieldEncoding {
@@ -18,7 +18,7 @@ sealed interface FieldEncoding {
         BINARY, JSON, STRING
     }
 
-    /** @param type the one that the request names; null if it names none */
+    /** A schema, which must be of the type that the request names, if it names one. */
     record BySchema(SchemaQuery query, @Nullable SchemaType type) implements FieldEncoding {
         private UsableSchema check(UsableSchema found) {
             if (type != null && type != found.type())

@@ -96,7 +96,8 @@ final class V3Body {
             return switch (type) {
                 case "BINARY", "JSON", "STRING" -> schemaless(json);
                 case "" -> new FieldEncoding.BySchema(query(json), null);
-                case "AVRO", "PROTOBUF", "JSONSCHEMA" -> new FieldEncoding.BySchema(query(json), schemaType());
+                case "AVRO", "PROTOBUF", "JSONSCHEMA" ->
+                    new FieldEncoding.BySchema(query(json), schemaType());
                 default ->
                     throw json.invalid("needs the type JSON, STRING, BINARY, AVRO, PROTOBUF or JSONSCHEMA");
             };

@@ -1,10 +1,10 @@
 package io.tidemark.broker.rest.queue;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -40,12 +40,14 @@ class TakenBatchesTest {
     @Test
     void onlyARecordThatFitsIntoNoReplyLacksItsContent() {
         MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE,
-                IntStream.of(5 << 20, 3 << 20, 2 << 20, 1).mapToObj(each -> new SimpleRecord(0, new byte[each]))
+                IntStream.of(5 << 20, 3 << 20, 2 << 20, 1)
+                        .mapToObj(each -> new SimpleRecord(0, new byte[each]))
                         .toArray(SimpleRecord[]::new));
 
         TakenBatches.Selection selection = allOf(batch, 4).select();
 
-        assertThat(selection.records()).extracting(each -> each.omission() != null).containsExactly(true, false);
+        assertThat(selection.records()).extracting(each -> each.omission() != null).containsExactly(true,
+                false);
         assertThat(selection.surplus()).extracting(Receipt::offset).containsExactly(2L, 3L);
         assertThat(selection.gaps()).isEmpty();
     }
@@ -61,7 +63,8 @@ class TakenBatchesTest {
 
     private static TakenBatches allOf(MemoryRecords batch, int count) {
         return new TakenBatches(TOPIC_ID, 7, 1_000,
-                List.of(new PartitionData().setRecords(batch).setAcquiredRecords(List.of(range(0, count - 1, 1)))));
+                List.of(new PartitionData().setRecords(batch)
+                        .setAcquiredRecords(List.of(range(0, count - 1, 1)))));
     }
 
     private static AcquiredRecords range(long first, long last, int deliveryCount) {

@@ -4,6 +4,7 @@ import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.partition.AcknowledgeType;
 import io.tidemark.broker.share.partition.Acknowledgement;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -12,7 +13,9 @@ import org.apache.kafka.common.protocol.Errors;
  * thread-safe.
  */
 final class AcknowledgementBatches {
-    private static final AcknowledgeType[] TYPES = AcknowledgeType.values();
+    /** Those of Kafka's protocol, by their numbers. */
+    private static final AcknowledgeType[] TYPES = EnumSet.range(AcknowledgeType.GAP, AcknowledgeType.RENEW)
+            .toArray(AcknowledgeType[]::new);
 
     private final SharePartitionId partition;
     private final boolean mayRenew;
@@ -74,7 +77,7 @@ final class AcknowledgementBatches {
     }
 
     private void add(long first, long last, byte type) {
-        if (type < 0 || type > AcknowledgeType.RENEW.ordinal() || (TYPES[type] == AcknowledgeType.RENEW && !mayRenew))
+        if (type < 0 || type >= TYPES.length || (TYPES[type] == AcknowledgeType.RENEW && !mayRenew))
             error = Errors.INVALID_REQUEST;
         else
             all.add(new Acknowledgement(first, last, TYPES[type]));

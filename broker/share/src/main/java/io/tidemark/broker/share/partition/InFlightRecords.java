@@ -25,8 +25,8 @@ import org.apache.kafka.common.protocol.Errors;
  * </pre>
  *
  * <p>A returned record is available at once, as if it had not been acquired. A released one may be BACKING_OFF first.
- * {@link RecordAdmission} decides which available records
- * are ready for delivery, and limits the undecided ones. Those that are decided in between are few runs.
+ * {@link RecordAdmission} decides which available records are ready for delivery, and limits the undecided ones. Those
+ * that are decided in between are few runs.
  */
 final class InFlightRecords {
     /** Beyond so many runs, it no longer notes how records were decided, so that decided neighbours are one run. */

@@ -53,7 +53,8 @@ class AcknowledgementBatchesTest {
         assertThat(errorOf(3, 6, 1)).isEqualTo(Errors.INVALID_REQUEST);
         assertThat(errorOf(4, 6, 1)).isEqualTo(Errors.INVALID_RECORD_STATE);
         assertThat(errorOf(5, 5, 9)).isEqualTo(Errors.INVALID_REQUEST);
-        assertThat(errorOf(5, 5, 5)).as("a return, which only the HTTP gateway has").isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(errorOf(5, 5, 5)).as("a return, which only the HTTP gateway has")
+                .isEqualTo(Errors.INVALID_REQUEST);
         assertThat(errorOf(5, 5, -1)).isEqualTo(Errors.INVALID_REQUEST);
         assertThat(errorOf(5, Long.MAX_VALUE, 1, 1)).isEqualTo(Errors.INVALID_REQUEST);
         assertThat(errorOf(5, 5, 4)).as("a renewal that the request does not announce")

@@ -3,6 +3,7 @@ package io.tidemark.broker.http;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -10,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +65,13 @@ class RecordCallAdmissionTest {
     }
 
     @Test
+    void aBodyThatCannotBeReadIsRefusedInTheFormatOfRecords() throws Exception {
+        for (String header : List.of("Content-Length: 5000000", "Content-Encoding: gzip"))
+            assertThat(node.connect().send("POST /records HTTP/1.1\n" + header + "\n\n").read().body())
+                    .startsWith("records refused");
+    }
+
+    @Test
     void onlyAListedOriginIsServedAndMayReadTheReply() throws Exception {
         String allowed = "Origin: " + FakeRecords.ALLOWED_ORIGIN;
 
@@ -86,7 +96,27 @@ class RecordCallAdmissionTest {
         client.close();
 
         open.call().interrupted().get();
-        open.reply().complete(TestHttpNode.reply(200, ""));
+        CompletableFuture<Void> discarded = new CompletableFuture<>();
+        open.reply().complete(TestHttpNode.reply(200, "").whenDiscarded(() -> discarded.complete(null)));
+        discarded.get();
+    }
+
+    @Test
+    void aReplyWithoutMemoryIsReportedAsDiscarded() throws Exception {
+        RawHttpClient unread = node.connect().send(LATER);
+        AtomicInteger discarded = new AtomicInteger();
+        node.records.calls.take().reply().complete(
+                new HttpReply(200, Map.of(), ByteBuffer.allocate(32 << 20))
+                        .whenDiscarded(discarded::incrementAndGet));
+        assertThat(unread.readHead()).contains(" 200 ");
+        RawHttpClient refused = node.connect().send(LATER);
+
+        node.records.calls.take().reply().complete(
+                new HttpReply(200, Map.of(), ByteBuffer.allocate(300_000))
+                        .whenDiscarded(discarded::incrementAndGet));
+
+        assertThat(refused.read().status()).isEqualTo(503);
+        assertThat(discarded).hasValue(1);
     }
 
     @Test

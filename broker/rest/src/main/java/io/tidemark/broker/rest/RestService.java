@@ -16,6 +16,7 @@ import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.call.RestMetrics;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
 import java.util.List;
@@ -23,12 +24,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Joins records over HTTP to a broker. It has no thread, and loads none of its routes, until the first call. */
 public final class RestService implements BrokerService {
     /** The first segments of all paths. The schema registry has none of them. */
     static final Set<String> ROOTS = Set.of("topics", "queues", "brokers", "consumers", "v3", "kafka",
             "openapi.json");
+
+    private static final Logger LOG = LoggerFactory.getLogger(RestService.class);
 
     private final BrokerContext context;
     private final Function<String, RestApplication> factory;
@@ -41,6 +46,8 @@ public final class RestService implements BrokerService {
     public RestService(BrokerContext context, LinkEnvironment node, ValueSchemas schemas, long heapBytes) {
         this.context = context;
         isEnabled = context.config().get(RestKeys.HTTP_RECORDS_ENABLE);
+        if (isEnabled && context.config().get(ListenerKeys.HTTP_LISTENER).isEmpty())
+            LOG.warn("http.records.enable has no effect: set http.listener too, such as http://:8081");
         origins = context.config().get(RestKeys.HTTP_RECORDS_ALLOWED_ORIGINS);
         factory = listener -> new RestApplication(node, listener, schemas, metrics,
                 context.replicas().shards().size(),

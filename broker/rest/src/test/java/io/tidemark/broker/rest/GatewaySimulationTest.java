@@ -66,6 +66,7 @@ class GatewaySimulationTest {
                     .thenApply(answer -> {
                         assertThat(scheduler.clock().monotonicMs() - startMs).isLessThan(MAX_CALL_MS);
                         assertThat(answer.status()).as("%s", answer).isIn(200, 409, 429, 503, 504);
+                        assertThat(answer.body().path("message").asText()).doesNotContain("Exception");
                         return answer;
                     });
         }
@@ -107,6 +108,10 @@ class GatewaySimulationTest {
             return receive(wanted, random.nextInt(3) * 1_000).thenCompose(answer -> {
                 List<JsonNode> records = answer.body().path("records").valueStream().toList();
                 assertThat(records).hasSizeLessThanOrEqualTo(wanted);
+                if (isWriting && random.oneIn(5)) {
+                    answer.discard().run();
+                    return completedFuture(null);
+                }
                 return accept(records).thenAccept(settled -> {
                     for (int i = 0; i < records.size(); i++) {
                         if (settled.body().path("results").path(i).asInt() == 200)
@@ -237,6 +242,57 @@ class GatewaySimulationTest {
     }
 
     @Test
+    void aReplyThatIsNotSentUsesUpNoDelivery() {
+        GatewayWorld world = new GatewayWorld(1);
+        world.isWriting = false;
+        world.brokers.logs.getFirst().add(new ModelBrokers.ModelRecord("unsent"));
+
+        for (int i = 0; i < 7; i++) {
+            JsonAnswer answer = world.await(world.receive(1, 10_000));
+            assertThat(answer.body().findValuesAsText("delivery_count")).containsExactly("1");
+            answer.discard().run();
+        }
+    }
+
+    @Test
+    void aRecordOfABatchThatWouldEndangerTheHeapComesWithAnErrorAndAReceipt() {
+        GatewayWorld world = new GatewayWorld(1);
+        world.isWriting = false;
+        world.brokers.logs.getFirst().add(new ModelBrokers.ModelRecord("x".repeat(9 << 20)));
+
+        JsonNode record = world.await(world.receive(1, 1_000)).body().at("/records/0");
+
+        assertThat(record.path("error").asText()).contains("read it with a Kafka client");
+        assertThat(record.path("delivery_count").asInt()).isEqualTo(1);
+        assertThat(world.await(world.accept(List.of(record))).status()).isEqualTo(200);
+    }
+
+    @Test
+    void aReceiveWaitsTenSecondsForACoordinator() {
+        GatewayWorld world = new GatewayWorld(1);
+        world.isWriting = false;
+        world.brokers.hasCoordinator = false;
+        CompletableFuture<JsonAnswer> call = world.receive(1, 1_000);
+
+        world.scheduler.runForMs(9_000, MAX_STEPS);
+        assertThat(call).isNotDone();
+        world.scheduler.runForMs(1_500, MAX_STEPS);
+
+        assertThat(call).isCompletedWithValueMatching(answer -> answer.status() == 503);
+    }
+
+    @Test
+    void aMisspelledParameterOfAReadIsRefused() {
+        GatewayWorld world = new GatewayWorld(1);
+
+        JsonAnswer answer = world
+                .await(world.nodes.getFirst().call("/topics/jobs/partitions/0/records?ofset=1", ""));
+
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.body().path("message").asText()).contains("'ofset'");
+    }
+
+    @Test
     void aLeaderOfAnEarlierReleaseIsNamed() {
         GatewayWorld world = new GatewayWorld(1);
         world.isWriting = false;
@@ -273,6 +329,8 @@ class GatewaySimulationTest {
         assertThat(described)
                 .containsExactlyInAnyOrderElementsOf(routes.stream().map(RestRoute::toString).toList());
         assertThat(routes).allMatch(each -> RestService.ROOTS.contains(each.pattern().getFirst()));
+        assertThat(file.at("/components/schemas").findValues("default"))
+                .as("defaults, whose fields openapi-typescript makes required").isEmpty();
         assertThat(file.findValuesAsText("$ref"))
                 .noneMatch(each -> file.at(each.substring(1)).isMissingNode());
         assertThat(Stream.of("max_records", "max_bytes", "timeout")

@@ -68,10 +68,19 @@ final class ModelBrokers implements LinkDialer {
         final String value;
         long lockId;
         long lockedUntilMs;
+        int deliveryCount;
         boolean isAccepted;
 
         ModelRecord(String value) {
             this.value = value;
+        }
+
+        void settle(String type) {
+            isAccepted = !type.equals("RETURN");
+            if (!isAccepted) {
+                lockedUntilMs = 0;
+                deliveryCount--;
+            }
         }
     }
 
@@ -81,6 +90,7 @@ final class ModelBrokers implements LinkDialer {
     final List<ModelLink> links = new ArrayList<>();
     /** Whether the brokers answer a detached fetch as an earlier release does. */
     boolean isEarlierRelease;
+    boolean hasCoordinator = true;
     private final int[] leaders = IntStream.range(0, PARTITIONS).map(each -> each % BROKERS).toArray();
     private final Shard loop;
     private final Clock clock;
@@ -101,7 +111,7 @@ final class ModelBrokers implements LinkDialer {
         } else if (!links.isEmpty()) {
             ModelLink broken = links.get(random.nextInt(links.size()));
             broken.close();
-            broken.listener.onClosed("a fault");
+            broken.listener.onClosed("java.io.IOException: Connection reset");
         }
     }
 
@@ -193,7 +203,9 @@ final class ModelBrokers implements LinkDialer {
         private ApiMessage serve(ApiMessage request) {
             return switch (request) {
                 case MetadataRequestData _ -> metadata();
-                case FindCoordinatorRequestData _ -> new FindCoordinatorResponseData().setNodeId(1);
+                case FindCoordinatorRequestData _ ->
+                    new FindCoordinatorResponseData().setNodeId(1).setErrorCode(
+                            (hasCoordinator ? Errors.NONE : Errors.COORDINATOR_NOT_AVAILABLE).code());
                 case ShareGroupHeartbeatRequestData heartbeat -> heartbeat(heartbeat);
                 case ProduceRequestData produce -> produce(produce);
                 case FetchRequestData fetch -> fetch(fetch.topics().getFirst().partitions().getFirst());
@@ -247,7 +259,7 @@ final class ModelBrokers implements LinkDialer {
                             .getLong();
                     log.get(offset).lockedUntilMs = clock.monotonicMs() + LOCK_MS;
                     data.acquiredRecords().add(new AcquiredRecords().setFirstOffset(offset)
-                            .setLastOffset(offset).setDeliveryCount((short) 1));
+                            .setLastOffset(offset).setDeliveryCount((short) ++log.get(offset).deliveryCount));
                 }
                 topic.partitions().add(data);
             }
@@ -266,7 +278,8 @@ final class ModelBrokers implements LinkDialer {
                 ModelRecord record = logs.get(each.getPartition()).get((int) each.getOffset());
                 boolean isHeld = leads(each.getPartition()) && !record.isAccepted && !isFree(record)
                         && record.lockId == each.getLockId();
-                record.isAccepted |= isHeld;
+                if (isHeld)
+                    record.settle(request.getSettle().getAcknowledgeType());
                 part.addSettleErrors(isHeld || !leads(each.getPartition()) ? errorOf(each.getPartition())
                         : Errors.INVALID_RECORD_STATE.code());
             }

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -28,6 +30,7 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
@@ -40,6 +43,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Receives and settles over HTTP on a real node. Each test has a group with the name of its topic. */
 @Timeout(60)
@@ -186,6 +191,35 @@ class QueuesOverHttpTest {
         settle(ROOT, "ordered", "accept", retried.findValue("receipt").asText()).ok();
 
         assertThat(texts(waiting.get().ok())).containsExactly("a2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "key"})
+    void recordsThatDoNotFitIntoAReplyComeLaterAsTheirFirstDelivery(String ordering) throws Exception {
+        String name = "large-" + ordering;
+        createQueue(name, 1, 30_000);
+        configure(name, "share.ordering", ordering);
+        Map<String, Object> settings = node.clientSettings();
+        settings.putAll(Map.of("compression.type", "zstd", "batch.size", 16 << 20, "linger.ms", 30_000));
+        try (Producer<String, String> producer = new KafkaProducer<>(settings, new StringSerializer(),
+                new StringSerializer())) {
+            List<Future<RecordMetadata>> sent = IntStream.range(0, 12)
+                    .mapToObj(each -> producer
+                            .send(new ProducerRecord<>(name, "key " + each, "x".repeat(600_000))))
+                    .toList();
+            producer.flush();
+            sent.getLast().get();
+        }
+
+        List<String> offsets = new ArrayList<>();
+        while (offsets.size() < 12) {
+            JsonNode reply = receive(ROOT, name, 20, PATIENT_MS).get().ok();
+            assertThat(reply.findValues("error")).isEmpty();
+            assertThat(reply.findValuesAsText("delivery_count")).containsOnly("1");
+            offsets.addAll(reply.findValuesAsText("offset"));
+        }
+
+        assertThat(offsets).isEqualTo(IntStream.range(0, 12).mapToObj(Integer::toString).toList());
     }
 
     private ShareGroupDescription describe(String group) throws Exception {

@@ -12,12 +12,14 @@ import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.StatusParts;
 import io.tidemark.common.wire.NodeStatusBody;
+import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -33,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class UserLink implements BrokerLink.Listener {
     /** How long a broker may take to respond. Requests that wait there have shorter timeouts of their own. */
     private static final int RESPONSE_TIMEOUT_MS = 20_000;
+    /** A link words its failures for the log. An HTTP client has no use for this part. */
+    private static final Pattern EXCEPTION_CLASS = Pattern.compile("^[\\w.$]+Exception: ");
 
     private record LinkCall(short version, ApiMessage request, CompletableFuture<ApiMessage> response,
             Shard.Timer timeout) {}
@@ -128,7 +132,14 @@ public final class UserLink implements BrokerLink.Listener {
                     topic -> topic.partitions().forEach(each -> each.setRecords(copy(each.records()))));
         else if (response instanceof ShareFetchResponseData taken)
             taken.responses().forEach(
-                    topic -> topic.partitions().forEach(each -> each.setRecords(copy(each.records()))));
+                    topic -> topic.partitions().forEach(each -> each.setRecords(copyTaken(each.records()))));
+    }
+
+    /** Keeps only the header of a batch that is too large. Its records are locked, so the receiver must learn of them. */
+    private MemoryRecords copyTaken(@Nullable BaseRecords records) {
+        return copy(records instanceof MemoryRecords batch && batch.sizeInBytes() > maxFetchedBytes
+                ? MemoryRecords.readableRecords(batch.buffer().slice().limit(RecordBatch.HEADER_BYTES))
+                : records);
     }
 
     /** The records of a response are a part of its frame, which is released soon. */
@@ -144,7 +155,8 @@ public final class UserLink implements BrokerLink.Listener {
 
     @Override
     public void onClosed(String why) {
-        end(RestError.unavailable("The connection to broker " + broker + " has failed: " + why + "."));
+        end(RestError.unavailable("The connection to broker " + broker + " has failed: "
+                + EXCEPTION_CLASS.matcher(why).replaceFirst("") + "."));
     }
 
     public void close() {

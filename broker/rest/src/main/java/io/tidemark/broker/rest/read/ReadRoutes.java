@@ -7,10 +7,14 @@ import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.rest.client.TopicQuery;
 import io.tidemark.broker.rest.schema.SchemaAccess;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The routes that read a partition. Called on the workers. */
 public final class ReadRoutes {
+    private static final List<String> PARAMETERS = List.of("offset", "timeout", "max_records", "max_bytes",
+            "format", "key_format", "isolation_level");
+
     private final Gateway gateway;
     private final SchemaAccess schemas;
     private final TailWatches tails = new TailWatches();
@@ -33,6 +37,7 @@ public final class ReadRoutes {
     }
 
     public CompletableFuture<HttpReply> records(RestCall call) {
+        call.allowOnly(PARAMETERS);
         PartitionRequests source = source(call, isCommitted(call));
         ReadOptions options = ReadOptions.of(call);
         CompletableFuture<PartitionReader> reader = source.resolve(position(call))

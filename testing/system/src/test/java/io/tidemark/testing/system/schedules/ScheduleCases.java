@@ -116,7 +116,7 @@ public abstract class ScheduleCases {
         int wrongPartition = (ScheduleTopics.partitionOf("id".getBytes(UTF_8), SchedulingUser.PARTITIONS) + 1)
                 % SchedulingUser.PARTITIONS;
         Map<String, ProducerRecord<String, String>> refused = Map.of(
-                "must be text with a time",
+                "must be text with seconds since 1970",
                 user.record(null, "id",
                         Map.of("scheduler-epoch", "tomorrow", "scheduler-target-topic", user.target())),
                 "needs the header scheduler-target-topic",

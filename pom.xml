@@ -5,7 +5,7 @@
 
   <groupId>io.tidemark</groupId>
   <artifactId>tidemark</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
   <packaging>pom</packaging>
   <name>Tidemark</name>
   <description>A log cluster that unmodified Kafka clients use as it is.</description>

@@ -37,6 +37,7 @@ final class FailoverCommand extends MirrorChangeCommand {
             MirrorOutput.print(MirrorReport.of(view), out());
         note(missing(view.partitions()));
         note("Open transactions are aborted. One whose commit has reached only some partitions here stays partly visible.");
+        notePaused(mirrors.transport().scheduleTopics(view.readOnlyNames()).keySet());
         if (dryRun)
             return 0;
         if (!isSure)

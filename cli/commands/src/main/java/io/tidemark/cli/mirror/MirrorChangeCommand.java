@@ -2,7 +2,7 @@ package io.tidemark.cli.mirror;
 
 import io.tidemark.common.admin.schedules.ScheduleTopics;
 import io.tidemark.common.admin.text.ConsoleText;
-import java.util.Map;
+import java.util.Collection;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -14,13 +14,11 @@ abstract class MirrorChangeCommand extends TargetCommand {
     @Option(names = "--dry-run", description = "Show what would happen, but change nothing.")
     boolean dryRun;
 
-    /** Says how to resume the copies that have taken over a pause of their schedules. */
-    final void notePaused(Map<String, Boolean> isPausedByTopic) {
-        isPausedByTopic.forEach((topic, isPaused) -> {
-            if (isPaused)
-                note("The schedules of %s stay paused. Once the topic is writable, run '%s' in this cluster only."
-                        .formatted(topic, ScheduleTopics.resumeCommand(topic)));
-        });
+    /** Says how to resume the topics with schedules, which the controllers pause when they make them writable. */
+    final void notePaused(Collection<String> topics) {
+        topics.forEach(each -> note(
+                "The schedules of %s begin paused. Once it and its targets are writable, run '%s' in this cluster only."
+                        .formatted(each, ScheduleTopics.resumeCommand(each))));
     }
 
     /** Prints the outcome, given a participle such as "paused". */

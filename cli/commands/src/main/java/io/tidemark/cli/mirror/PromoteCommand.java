@@ -65,7 +65,7 @@ final class PromoteCommand extends MirrorChangeCommand {
         boolean deliversTwice = noteRunningSchedulers(schedules) && !acceptsFindings;
         if (dryRun) {
             print(wait);
-            notePaused(schedules);
+            notePaused(schedules.keySet());
             return isBlocked || deliversTwice ? 1 : 0;
         }
         if (deliversTwice)
@@ -85,7 +85,7 @@ final class PromoteCommand extends MirrorChangeCommand {
             print(wait);
         }
         wait.view().findings().forEach(each -> MirrorOutput.print(each, err()));
-        notePaused(schedules);
+        notePaused(schedules.keySet());
         requireNoLaterWrites(mirrors, wait);
         return 0;
     }

@@ -4,7 +4,8 @@ import io.tidemark.cli.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** The parent of the commands about scheduled records. */
-@Command(name = "schedules", description = "Lists and cancels scheduled records. 'produce --delay' writes them.", subcommands = {
+@Command(name = "schedules", description = "Lists, cancels and resumes scheduled records. 'produce --delay' writes them.", subcommands = {
     ListSchedulesCommand.class,
-    CancelSchedulesCommand.class}, footer = {"", "Example:", "  tidemark schedules list"})
+    CancelSchedulesCommand.class,
+    ResumeSchedulesCommand.class}, footer = {"", "Example:", "  tidemark schedules list"})
 public final class SchedulesCommand extends CommandGroup {}

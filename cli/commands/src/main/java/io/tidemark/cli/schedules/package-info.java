@@ -1,5 +1,5 @@
 /**
- * The commands that list and cancel scheduled records. They parse the arguments and print the results of
+ * The commands that list, cancel and resume scheduled records. They parse the arguments and print the results of
  * {@code common.admin.schedules}, which asks the leaders. Each runs on the thread of its command line.
  */
 @NullMarked

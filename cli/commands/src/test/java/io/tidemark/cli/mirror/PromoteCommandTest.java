@@ -191,7 +191,7 @@ class PromoteCommandTest {
 
         brokers.scheduleTopics = Map.of("orders", true);
         assertThat(promote("--yes")).isZero();
-        assertThat(output.toString()).containsSubsequence("Promoted", "--topic orders scheduler.pause=false");
+        assertThat(output.toString()).containsSubsequence("Promoted", "schedules resume orders");
     }
 
     @Test

@@ -122,9 +122,8 @@ final class RestoreOutcome {
             response.addWarnings("The schedules of " + RestorePlan.namesOf(paused)
                     + " are restored paused: those that were"
                     + " delivered or cancelled after the point are pending again. Check them with 'tidemark schedules list',"
-                    + " and resume with 'tidemark configs set --topic "
-                    + (paused.size() == 1 ? paused.getFirst().name() : "TOPIC")
-                    + " scheduler.pause=false'.");
+                    + " and then run 'tidemark schedules resume "
+                    + (paused.size() == 1 ? paused.getFirst().name() : "TOPIC") + "'.");
         Stream.concat(plan.topics().stream(), leftOut.stream())
                 .sorted(Comparator.comparing(PlannedTopic::name))
                 .forEach(each -> response.addTopics(

@@ -4,16 +4,12 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.port.Clock;
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -29,8 +25,7 @@ import org.apache.kafka.common.utils.Utils;
  * its own, and the order of the log decides. So the cancellation has won if no other tombstone of the id precedes it.
  */
 record ScheduleCancellation(ClusterClient cluster, Clock clock, TopicPartition partition, ByteBuffer id) {
-    private static final int READ_TIMEOUT_MS = 5_000;
-    private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
+    private static final int READ_PATIENCE_MS = 5_000;
 
     /** No delivery that is unfinished now has its tombstone below this offset. */
     long lastStableOffset() throws CommandException {
@@ -41,12 +36,8 @@ record ScheduleCancellation(ClusterClient cluster, Clock clock, TopicPartition p
     /** @param fromOffset below which no tombstone can belong to a delivery of the schedule */
     CancelOutcome run(long fromOffset) throws CommandException {
         long ownOffset = writeTombstone();
-        try {
-            return ownOffset <= fromOffset || hasNoTombstone(fromOffset, ownOffset) ? CancelOutcome.CANCELLED
-                    : CancelOutcome.UNCERTAIN;
-        } catch (KafkaException unreadable) {
-            return CancelOutcome.UNCERTAIN;
-        }
+        return ownOffset <= fromOffset || hasNoTombstone(fromOffset, ownOffset) ? CancelOutcome.CANCELLED
+                : CancelOutcome.UNCERTAIN;
     }
 
     /** A repeated tombstone does no harm. An idempotent producer would hide the right that a user lacks. */
@@ -70,24 +61,15 @@ record ScheduleCancellation(ClusterClient cluster, Clock clock, TopicPartition p
         }
     }
 
-    /** Returns false also if the range cannot be read in time. */
-    private boolean hasNoTombstone(long fromOffset, long endOffset) throws CommandException {
-        long deadlineMs = clock.monotonicMs() + READ_TIMEOUT_MS;
+    /** Returns false also if the range cannot be read. */
+    private boolean hasNoTombstone(long fromOffset, long endOffset) {
         try (Consumer<byte[], byte[]> consumer = cluster
-                .consumer(Map.of(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_uncommitted",
-                        ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false,
-                        ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none",
-                        ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, (int) POLL_TIMEOUT.toMillis()), Map.of())) {
-            consumer.assign(List.of(partition));
-            consumer.seek(partition, fromOffset);
-            while (clock.monotonicMs() < deadlineMs) {
-                for (ConsumerRecord<byte[], byte[]> each : consumer.poll(POLL_TIMEOUT)) {
-                    if (each.offset() >= endOffset)
-                        return true;
-                    if (each.value() == null && each.key() != null && id.equals(ByteBuffer.wrap(each.key())))
-                        return false;
-                }
-            }
+                .consumer(RangeReader.settings(IsolationLevel.READ_UNCOMMITTED, "none"), Map.of())) {
+            return new RangeReader(consumer, clock, READ_PATIENCE_MS).allMatch(Map.of(partition, fromOffset),
+                    Map.of(partition, endOffset),
+                    each -> each.value() != null || each.key() == null
+                            || !id.equals(ByteBuffer.wrap(each.key())));
+        } catch (CommandException | KafkaException unreadable) {
             return false;
         }
     }

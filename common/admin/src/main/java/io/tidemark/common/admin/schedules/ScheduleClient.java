@@ -90,6 +90,19 @@ public final class ScheduleClient {
                 : cancellation.run(Math.max(stableOffset, pending.offset()));
     }
 
+    /**
+     * Lifts the pause, which also needs the rights to alter the topic's configs and to read the targets.
+     *
+     * @return how many of the pending schedules their targets already had
+     */
+    public long resume(boolean isDryRun) throws CommandException {
+        ScheduleOverview overview = earliest(0);
+        if (!overview.unanswered().isEmpty())
+            throw new CommandException("Nothing was resumed. " + overview.warnings().getFirst());
+        return new ScheduleResumption(cluster, clock, topic.name())
+                .run(overview.schedulers().stream().anyMatch(SchedulerStatus::getPaused), isDryRun);
+    }
+
     private TopicPartition partitionOf(byte[] id) {
         return new TopicPartition(topic.name(), ScheduleTopics.partitionOf(id, topic.partitions().size()));
     }

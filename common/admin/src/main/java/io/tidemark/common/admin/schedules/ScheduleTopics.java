@@ -19,7 +19,7 @@ import org.apache.kafka.common.utils.Utils;
 /** Recognizes the topics with {@code scheduler.enable}, which needs the right to describe their configs. */
 public final class ScheduleTopics {
     private static final String ENABLE = "scheduler.enable";
-    private static final String PAUSE = "scheduler.pause";
+    static final String PAUSE = "scheduler.pause";
     private static final int TOPICS_PER_REQUEST = 500;
     private static final int MAX_NAMED = 10;
 
@@ -95,7 +95,7 @@ public final class ScheduleTopics {
     }
 
     public static String resumeCommand(String topic) {
-        return "tidemark configs set --topic " + topic + " " + PAUSE + "=false";
+        return "tidemark schedules resume " + topic;
     }
 
     /** Returns the only partition that accepts a schedule with this id: the one that Kafka's Java producer selects. */

@@ -1,5 +1,5 @@
 /**
- * Finds the topics with schedules, and lists and cancels their schedules. The commands and the console share it. Its
+ * Finds the topics with schedules, and lists, cancels and resumes their schedules. The commands and the console share it. Its
  * calls block the thread that makes them.
  */
 @NullMarked

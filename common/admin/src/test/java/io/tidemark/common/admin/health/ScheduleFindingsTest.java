@@ -66,7 +66,7 @@ class ScheduleFindingsTest {
         assertThat(findings()).isEmpty();
         scheduler.setOverdueMs(1);
         assertThat(findings()).singleElement().extracting(HealthFinding::text).asString()
-                .contains("--topic timers scheduler.pause=false");
+                .contains("schedules resume timers");
     }
 
     @Test

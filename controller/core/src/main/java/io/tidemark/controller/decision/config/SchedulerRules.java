@@ -10,21 +10,29 @@ import static io.tidemark.common.config.key.TopicKeys.SCHEDULER_PAUSE;
 import io.tidemark.common.config.ConfigSource;
 import io.tidemark.common.config.SchemaRules;
 import io.tidemark.common.config.TopicConfig;
+import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.controller.decision.Refusal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Validates the configs of topics with {@code scheduler.enable}. */
-final class SchedulerRules {
+public final class SchedulerRules {
     /** A leader must read each tombstone and transaction marker before compaction removes it. */
     private static final long MIN_DELETE_RETENTION_MS = 3_600_000;
 
     private SchedulerRules() {}
+
+    /** Returns whether a topic with these configs of its own has schedules. */
+    public static boolean hasSchedules(Map<String, String> configs) {
+        return SCHEDULER_ENABLE.parse(configs.getOrDefault(SCHEDULER_ENABLE.name(),
+                "false")) instanceof Parsed.Good<Boolean>(Boolean isEnabled) && isEnabled;
+    }
 
     /** Returns what is invalid, in a sentence; empty if nothing is. */
     static Optional<String> problem(String name, TopicConfig topic) {

@@ -1,6 +1,5 @@
 package io.tidemark.controller.decision.mirror;
 
-import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.image.ConfigResource;
@@ -12,6 +11,7 @@ import io.tidemark.common.mirror.RestoreTarget;
 import io.tidemark.controller.decision.BoundedBatch;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
+import io.tidemark.controller.decision.config.SchedulerRules;
 import io.tidemark.controller.decision.topic.CreatePartitions;
 import io.tidemark.controller.decision.topic.CreateTopics;
 import java.util.ArrayList;
@@ -60,8 +60,7 @@ record TopicRestoration(MirrorBatch batch, DecisionContext context) {
     private static Map<String, String> initialConfigs(RestoreTarget target) {
         Map<String, String> configs = new TreeMap<>(target.getConfigsMap());
         configs.remove(TIERED);
-        if (TopicKeys.SCHEDULER_ENABLE.parse(configs.getOrDefault(TopicKeys.SCHEDULER_ENABLE.name(),
-                "false")) instanceof Parsed.Good<Boolean>(Boolean isEnabled) && isEnabled)
+        if (SchedulerRules.hasSchedules(configs))
             configs.put(TopicKeys.SCHEDULER_PAUSE.name(), "true");
         return configs;
     }

@@ -5,9 +5,13 @@ import static io.tidemark.controller.decision.mirror.MirrorBatch.invalid;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.record.ConfigChanged;
+import io.tidemark.common.metadata.record.ConfigEntry;
+import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirrorBounds;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
@@ -21,6 +25,7 @@ import io.tidemark.common.mirror.CopyAdjustments;
 import io.tidemark.common.mirror.MirrorRecopy;
 import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.config.DeletionProtection;
+import io.tidemark.controller.decision.config.SchedulerRules;
 import io.tidemark.controller.decision.config.TopicConfigs;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -101,7 +106,20 @@ final class TopicTransitions {
         if (state.getBoundsList().stream().anyMatch(MirrorBounds::hasTruncationOffset))
             return invalid("The topic " + topic.name()
                     + " is being truncated: try again when its replicas in sync have done that.");
-        return change(topic, state.toBuilder().setPromoted(true).build(), _ -> true);
+        return pauseSchedules(topic)
+                .or(() -> change(topic, state.toBuilder().setPromoted(true).build(), _ -> true));
+    }
+
+    /** A copy may lack the source's last cancellations, and the claims of deliveries that its targets have. */
+    private Optional<Refusal> pauseSchedules(TopicImage topic) {
+        if (!SchedulerRules
+                .hasSchedules(batch.image().configs().of(ConfigResource.topic(topic.name())).values()))
+            return Optional.empty();
+        return batch.add(List.of(MetadataRecord.newBuilder().setConfigChanged(ConfigChanged.newBuilder()
+                .setType(ConfigResourceType.TOPIC).setName(topic.name())
+                .addEntries(
+                        ConfigEntry.newBuilder().setKey(TopicKeys.SCHEDULER_PAUSE.name()).setValue("true")))
+                .build()));
     }
 
     /** Deletes copies and forgets moved topics, so that they are copied again. After a refusal the batch must be discarded. */

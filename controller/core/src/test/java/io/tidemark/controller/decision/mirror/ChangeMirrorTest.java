@@ -294,6 +294,16 @@ class ChangeMirrorTest {
     }
 
     @Test
+    void schedulesArePausedWhenTheirTopicBecomesWritable() {
+        image = image
+                .replay(Events.config(ConfigResourceType.TOPIC, "a", Map.of("scheduler.enable", "true")));
+        accept(promote(true, "a", "b"));
+        assertThat(image.configs().of(ConfigResource.topic("a")).values()).containsEntry("scheduler.pause",
+                "true");
+        assertThat(image.configs().of(ConfigResource.topic("b")).values()).isEmpty();
+    }
+
+    @Test
     void aPartitionWithoutALeaderGetsANewEpochToo() {
         image = image.replay(new PartitionChangeBuilder(topic("b").id(), 0, topic("b").partitions().get(0))
                 .leader(PartitionImage.NO_LEADER).toRecord().orElseThrow());

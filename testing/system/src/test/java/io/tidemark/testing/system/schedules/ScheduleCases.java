@@ -142,7 +142,7 @@ public abstract class ScheduleCases {
         user.awaitPaused();
         user.schedule(dueMs, "a", "b", "c");
         other.schedule(dueMs + 1, "d", "e", "f");
-        user.await("explain topic " + user.schedules(), "scheduler.pause=false");
+        user.await("explain topic " + user.schedules(), "schedules resume");
 
         user.run(0, "topics delete " + user.target() + " --yes");
         user.run(0, ScheduleTopics.resumeCommand(user.schedules()).replace("tidemark ", ""));

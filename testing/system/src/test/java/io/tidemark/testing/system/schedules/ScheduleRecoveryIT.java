@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,8 +33,12 @@ class ScheduleRecoveryIT {
                 SETTINGS + settings);
     }
 
-    private static void setPaused(SchedulingUser user, boolean isPaused) {
-        user.run(0, "configs set --topic " + user.schedules() + " scheduler.pause=" + isPaused);
+    private static void pause(SchedulingUser user) {
+        user.run(0, "configs set --topic " + user.schedules() + " scheduler.pause=true");
+    }
+
+    private static String resume(SchedulingUser user) {
+        return user.run(0, "schedules resume " + user.schedules());
     }
 
     /** Leaves "done" delivered, "a" and "b" due but paused, "cancelled" cancelled, and "later" pending. */
@@ -41,7 +46,7 @@ class ScheduleRecoveryIT {
         SchedulingUser user = SchedulingUser.create(cluster, "mail");
         user.schedule(0, "done");
         user.assertDelivered(0, "done");
-        setPaused(user, true);
+        pause(user);
         user.awaitPaused();
         user.schedule(0, "a", "b", "cancelled");
         user.schedule(System.currentTimeMillis() + SchedulingUser.HOUR_MS, "later");
@@ -62,12 +67,12 @@ class ScheduleRecoveryIT {
                     "Blocked: both clusters would deliver the schedules of " + running.schedules());
             assertThat(copy.run(1, "mirror promote standby --yes")).contains("Nothing was promoted");
 
-            setPaused(running, true);
+            pause(running);
             assertThat(copy.run(0, "mirror promote standby --yes"))
-                    .contains("--topic " + copy.schedules() + " scheduler.pause=false");
+                    .contains("schedules resume " + copy.schedules());
             Pause.ms(WATCH_MS);
             copy.assertDelivered(3, "done");
-            setPaused(copy, false);
+            resume(copy);
             copy.assertDelivered(1, "done", "a", "b");
             source.assertDelivered(3, "done");
         }
@@ -96,8 +101,63 @@ class ScheduleRecoveryIT {
             Pause.ms(dueMs + WATCH_MS - System.currentTimeMillis());
             assertThat(copy.delivered(1)).hasSize(1);
             assertThat(copy.run(1, "schedules list " + copy.schedules())).contains("read-only copy");
+            assertThat(copy.run(1, "schedules resume " + copy.schedules())).contains("Nothing was resumed");
             copy.run(0, "mirror failover standby --yes");
+            resume(copy);
             copy.assertDelivered(0, "done", "a", "b");
+        }
+    }
+
+    /** Two mirrors let the copy of the target run ahead of that of the schedules. */
+    @Test
+    void aFailoverThatTearsADeliveryRepeatsNothing() throws Exception {
+        try (TidemarkCluster east = node("east", ""); TidemarkCluster west = node("west", "")) {
+            east.startAll();
+            west.startAll();
+            SchedulingUser source = SchedulingUser.create(east, "mail");
+            SchedulingUser copy = new SchedulingUser(west, source.schedules(), source.target());
+            String from = " --from " + east.bootstrapServers() + " --topics ";
+            copy.run(0, "mirror create behind" + from + source.schedules());
+            copy.run(0, "mirror create ahead" + from + source.target());
+            long dueMs = System.currentTimeMillis() + 15_000;
+            source.schedule(dueMs, "a", "b", "c", "cancelled", "undelivered");
+            copy.await("consume " + copy.schedules() + " --from earliest --until-end --json", "\"a\"",
+                    "\"b\"", "\"c\"",
+                    "\"cancelled\"", "\"undelivered\"");
+            copy.run(0, "mirror pause behind");
+            Pause.ms(WATCH_MS);
+            source.run(0, "schedules cancel " + source.schedules() + " cancelled");
+            source.schedule(dueMs + SchedulingUser.HOUR_MS, "undelivered");
+            copy.delivered(3);
+            east.process(1).kill();
+
+            copy.run(0, "mirror failover ahead --yes");
+            String notes = copy.run(0, "mirror failover behind --yes");
+            Pause.ms(WATCH_MS);
+            assertThat(copy.delivered(3)).map(ConsumerRecord::value).containsExactlyInAnyOrder("a", "b", "c");
+            assertThat(notes).contains("schedules resume " + copy.schedules());
+            copy.run(0, "schedules cancel " + copy.schedules() + " cancelled");
+            assertThat(copy.run(0, "schedules resume --dry-run " + copy.schedules())).contains("except 3");
+            copy.awaitPending(4);
+            assertThat(resume(copy)).contains("except 3");
+            copy.assertDelivered(0, "a", "b", "c", "undelivered");
+        }
+    }
+
+    @Test
+    void schedulesThatAreRestoredBesideLiveTargetsRepeatNothing() throws Exception {
+        try (TidemarkCluster node = node("node", "backup.interval.ms=0\nbackup.url="
+                + Files.createDirectory(home.resolve("backup")).toUri())) {
+            node.startAll();
+            SchedulingUser user = withBacklog(node);
+            user.run(0, "backup create");
+            resume(user);
+            user.assertDelivered(1, "done", "a", "b");
+            user.run(0, "topics delete " + user.schedules() + " --yes");
+            user.run(0, "backup restore --topic " + user.schedules());
+            user.awaitPending(3);
+            assertThat(resume(user)).contains("except 2");
+            user.assertDelivered(1, "done", "a", "b");
         }
     }
 
@@ -117,10 +177,10 @@ class ScheduleRecoveryIT {
 
             SchedulingUser renamed = new SchedulingUser(old, "earlier", user.target());
             assertThat(user.run(0, "backup restore --topic " + user.schedules() + " --as earlier"))
-                    .contains("restored paused", "--topic earlier scheduler.pause=false");
+                    .contains("restored paused", "schedules resume earlier");
             Pause.ms(dueMs + WATCH_MS - System.currentTimeMillis());
             renamed.assertDelivered(2, "done");
-            setPaused(renamed, false);
+            resume(renamed);
             renamed.assertDelivered(0, "done", "a", "b");
             old.process(1).kill();
 
@@ -128,9 +188,9 @@ class ScheduleRecoveryIT {
             SchedulingUser restored = new SchedulingUser(fresh, user.schedules(), user.target());
             assertThat(restored.run(0, "backup restore --dry-run")).contains("restored paused");
             restored.run(0, "backup restore");
-            restored.await("cluster status", "scheduler.pause=false");
+            restored.await("cluster status", "schedules resume");
             restored.assertDelivered(2, "done");
-            setPaused(restored, false);
+            resume(restored);
             restored.assertDelivered(0, "done", "a", "b");
         }
     }
@@ -142,7 +202,7 @@ class ScheduleRecoveryIT {
             SchedulingUser user = withBacklog(node);
             user.run(0, "topics delete " + user.schedules() + " --yes");
             user.run(0, "topics undelete " + user.schedules());
-            setPaused(user, false);
+            resume(user);
             user.assertDelivered(1, "done", "a", "b");
         }
     }
@@ -159,7 +219,7 @@ class ScheduleRecoveryIT {
             String[] ids = IntStream.range(0, 12).mapToObj(each -> "in-half-an-hour-" + each)
                     .toArray(String[]::new);
             user.schedule(System.currentTimeMillis() + SchedulingUser.HOUR_MS / 2, ids);
-            setPaused(user, false);
+            resume(user);
             user.assertDelivered(ids.length + 1, "done", "a", "b");
 
             // One of them is the active controller, which compares the clocks.

@@ -1,0 +1,5 @@
+/** Tests the search for repeated schedules, without a cluster. */
+@NullMarked
+package io.tidemark.common.admin.schedules;
+
+import org.jspecify.annotations.NullMarked;

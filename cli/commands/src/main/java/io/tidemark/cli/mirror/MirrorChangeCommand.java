@@ -17,7 +17,7 @@ abstract class MirrorChangeCommand extends TargetCommand {
     /** Says how to resume the topics with schedules, which the controllers pause when they make them writable. */
     final void notePaused(Collection<String> topics) {
         topics.forEach(each -> note(
-                "The schedules of %s begin paused. Once it and its targets are writable, run '%s' in this cluster only."
+                "The schedules of %s begin paused. Once that topic and its targets are writable, run '%s' in this cluster only."
                         .formatted(each, ScheduleTopics.resumeCommand(each))));
     }
 

@@ -121,7 +121,7 @@ final class RepeatedSchedules {
                     record.timestamp() / 1_000,
                     epoch.isEmpty()
                             ? record.timestamp() + Long.parseLong(text(record, ScheduleHeaders.DELAY_MS))
-                            : (long) Double.parseDouble(epoch) * 1_000,
+                            : (long) (Double.parseDouble(epoch) * 1_000),
                     target));
         } catch (NumberFormatException _) {
             return Optional.empty();
@@ -165,7 +165,8 @@ final class RepeatedSchedules {
             DueSchedule schedule = due.get(id);
             if (schedule != null)
                 sent.put(id,
-                        producer.send(new ProducerRecord<>(topic, schedule.partition(), id.array(), null)));
+                        producer.send(
+                                new ProducerRecord<>(topic, schedule.partition(), Utils.toArray(id), null)));
         }
         producer.flush();
         Map<ByteBuffer, Long> ownOffsets = new HashMap<>();

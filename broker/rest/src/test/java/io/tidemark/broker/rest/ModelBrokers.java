@@ -1,5 +1,12 @@
 package io.tidemark.broker.rest;
 
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.jspecify.annotations.Nullable;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.broker.rest.client.LinkDialer;
@@ -91,6 +98,7 @@ final class ModelBrokers implements LinkDialer {
     /** Whether the brokers answer a detached fetch as an earlier release does. */
     boolean isEarlierRelease;
     boolean hasCoordinator = true;
+    private @Nullable MemoryRecords storedBatch;
     private final int[] leaders = IntStream.range(0, PARTITIONS).map(each -> each % BROKERS).toArray();
     private final Shard loop;
     private final Clock clock;
@@ -100,6 +108,12 @@ final class ModelBrokers implements LinkDialer {
         this.loop = loop;
         this.clock = clock;
         this.random = random;
+    }
+
+    /** Gives the empty partition 0 a batch that begins at offset 0, and that fetches return unchanged. */
+    void store(MemoryRecords batch) {
+        storedBatch = batch;
+        batch.records().forEach(_ -> logs.getFirst().add(new ModelRecord("")));
     }
 
     /** Moves a leader, which ends the locks of its partition, or breaks a connection. */
@@ -209,6 +223,7 @@ final class ModelBrokers implements LinkDialer {
                 case ShareGroupHeartbeatRequestData heartbeat -> heartbeat(heartbeat);
                 case ProduceRequestData produce -> produce(produce);
                 case FetchRequestData fetch -> fetch(fetch.topics().getFirst().partitions().getFirst());
+                case ListOffsetsRequestData list -> offset(list.topics().getFirst().partitions().getFirst());
                 case ShareFetchRequestData take -> take(take);
                 default -> status((NodeStatusRequest) ((NodeStatusBody) request).parts().getFirst());
             };
@@ -230,13 +245,20 @@ final class ModelBrokers implements LinkDialer {
             return response;
         }
 
+        private ApiMessage offset(ListOffsetsPartition wanted) {
+            int partition = wanted.partitionIndex();
+            return new ListOffsetsResponseData().setTopics(List.of(new ListOffsetsTopicResponse()
+                    .setPartitions(List.of(new ListOffsetsPartitionResponse().setErrorCode(errorOf(partition))
+                            .setOffset(wanted.timestamp() == ListOffsetsRequest.EARLIEST_TIMESTAMP ? 0 : logs.get(partition).size())))));
+        }
+
         private ApiMessage fetch(FetchPartition wanted) {
             int end = logs.get(wanted.partition()).size();
             return new FetchResponseData().setResponses(List.of(new FetchableTopicResponse()
                     .setPartitions(List.of(new FetchResponseData.PartitionData()
-                            .setErrorCode(errorOf(wanted.partition())).setHighWatermark(end)
-                            .setLastStableOffset(end)
-                            .setRecords(batch(wanted.partition(), (int) wanted.fetchOffset()))))));
+                            .setErrorCode(wanted.fetchOffset() > end ? Errors.OFFSET_OUT_OF_RANGE.code() : errorOf(wanted.partition()))
+                            .setHighWatermark(end).setLastStableOffset(end)
+                            .setRecords(batch(wanted.partition(), (int) Math.min(wanted.fetchOffset(), end)))))));
         }
 
         private ApiMessage take(ShareFetchRequestData request) {
@@ -288,6 +310,8 @@ final class ModelBrokers implements LinkDialer {
     }
 
     private MemoryRecords batch(int partition, int from) {
+        if (storedBatch != null && partition == 0 && from < logs.getFirst().size())
+            return storedBatch;
         return MemoryRecords.withRecords(from, Compression.NONE, logs.get(partition).stream().skip(from)
                 .map(each -> new SimpleRecord(0, Utils.utf8(each.value))).toArray(SimpleRecord[]::new));
     }

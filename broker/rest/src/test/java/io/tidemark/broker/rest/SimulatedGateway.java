@@ -1,7 +1,9 @@
 package io.tidemark.broker.rest;
 
+import io.tidemark.broker.registry.state.SubjectVersion;
+import io.tidemark.broker.registry.state.RegistryRecord;
+import java.util.Optional;
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -42,7 +44,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.utils.Utils;
-import org.jspecify.annotations.Nullable;
 
 /** The routes of one node on a simulated clock, called without a listener. */
 final class SimulatedGateway {
@@ -53,8 +54,18 @@ final class SimulatedGateway {
     /** @param discard does what the listener does with a reply that it cannot send */
     record JsonAnswer(int status, JsonNode body, Runnable discard) {}
 
-    /** Stands for the listener's user and registry, which calls without schemas never ask. */
-    private static final class WithoutRegistry implements HttpCaller, HttpApplication, RegistryImages {
+    /** Stands for the listener's user and registry. It finds a schema by its id or its GUID. */
+    static final class ModelRegistry implements HttpCaller, HttpApplication, RegistryImages {
+        private final ValueSchemas schemas = new ValueSchemas(this,
+                new ParsedSchemas(SchemaParser::parse, HEAP_BYTES));
+        private final List<SubjectVersion> versions;
+        private final RegistryImage image;
+
+        ModelRegistry(List<SubjectVersion> versions) {
+            this.versions = versions;
+            image = RegistryImage.EMPTY.after(versions.stream().<RegistryRecord>map(RegistryRecord.PutVersion::new).toList());
+        }
+
         @Override
         public KafkaPrincipal principal() {
             return KafkaPrincipal.ANONYMOUS;
@@ -78,7 +89,10 @@ final class SimulatedGateway {
 
         @Override
         public CompletableFuture<HttpReply> handle(HttpCall call) {
-            return completedFuture(refusal(503, "loading"));
+            return completedFuture(versions.stream()
+                    .filter(each -> List.of(Integer.toString(each.id()), each.guid().toString()).contains(call.path().getLast()))
+                    .findFirst().map(each -> JsonReplies.ok(json -> json.writeRaw(each.toJson().toString())))
+                    .orElseGet(() -> refusal(404, "There is no such schema.")));
         }
 
         @Override
@@ -87,28 +101,33 @@ final class SimulatedGateway {
         }
 
         @Override
-        public @Nullable RegistryImage current() {
-            return null;
+        public RegistryImage current() {
+            return image;
         }
 
         @Override
         public CompletableFuture<RegistryImage> latest() {
-            return failedFuture(new IllegalStateException("loading"));
+            return completedFuture(image);
         }
     }
 
     final List<RestRoute> routes;
-    private final WithoutRegistry registry = new WithoutRegistry();
+    private final ModelRegistry registry;
     private final Executor workers;
 
     SimulatedGateway(Shard loop, Executor workers, Clock clock, ModelBrokers brokers, Randomness random) {
+        this(loop, workers, clock, brokers, random, new ModelRegistry(List.of()));
+    }
+
+    SimulatedGateway(Shard loop, Executor workers, Clock clock, ModelBrokers brokers, Randomness random, ModelRegistry registry) {
+        this.registry = registry;
         this.workers = workers;
         RestMetrics metrics = new RestMetrics();
         Gateway gateway = Gateway.of(0, loop, workers, clock,
                 new UserLinks(loop, clock, brokers, metrics, HEAP_BYTES), metrics,
                 HEAP_BYTES);
         SchemaAccess schemas = new SchemaAccess(gateway,
-                new ValueSchemas(registry, new ParsedSchemas(SchemaParser::parse, HEAP_BYTES)));
+                registry.schemas);
         routes = RestApplication.routes(new DescribeRoutes(gateway, "cluster"),
                 new WriteRoutes(gateway, schemas, "cluster", HEAP_BYTES), new ReadRoutes(gateway, schemas),
                 new QueueRoutes(gateway, schemas, random));
@@ -125,15 +144,18 @@ final class SimulatedGateway {
         RequestHead head = new RequestHead(body.isEmpty() ? "GET" : "POST", path, url.parameters(),
                 Map.of("content-type", target.startsWith("/topics") ? "application/vnd.kafka.text.v2+json"
                         : JsonReplies.JSON));
-        RestRoute route = routes.stream()
-                .filter(each -> each.matches(path) && each.method().equals(head.method()))
-                .findFirst().orElseThrow();
-        return completedFuture(new RestCall(Delegation.getDefaultInstance(),
-                new RecordCall(registry, head, Utils.utf8(body), interrupted), route.variables(path),
-                registry))
-                .thenComposeAsync(route.handler(), workers)
-                .exceptionally(failure -> JsonReplies.failure(RestError.of(failure)))
-                .thenApply(SimulatedGateway::parse);
+        return send(head, body, interrupted).orElseThrow().thenApply(SimulatedGateway::parse);
+    }
+
+    /** Returns nothing if no route has the method and the path. */
+    Optional<CompletableFuture<HttpReply>> send(RequestHead head, String body, CompletableFuture<Void> interrupted) {
+        RecordCall call = new RecordCall(registry, head, Utils.utf8(body), interrupted);
+        return routes.stream().filter(each -> each.matches(head.path()) && each.method().equals(head.method()))
+                .findFirst()
+                .map(route -> completedFuture(new RestCall(Delegation.getDefaultInstance(), call, route.variables(head.path()), registry))
+                        .thenComposeAsync(route.handler(), workers)
+                        .exceptionally(failure -> JsonReplies.failure(RestError.of(failure)))
+                        .thenApply(reply -> JsonReplies.asAccepted(reply, head)));
     }
 
     private static JsonAnswer parse(HttpReply reply) {

@@ -1,5 +1,7 @@
 package io.tidemark.testing.fuzz;
 
+import io.tidemark.broker.backup.restore.RestoreFuzzer;
+import io.tidemark.broker.rest.RouteFuzzer;
 import io.tidemark.broker.backup.restore.BackupFuzzer;
 import io.tidemark.broker.fetch.TaggedFieldFuzzer;
 import io.tidemark.broker.http.RequestLineFuzzer;
@@ -38,6 +40,7 @@ public final class FuzzTargets {
             Map.entry("config", ConfigFuzzer::new),
             Map.entry("filters", FilterFuzzer::new),
             Map.entry("http-queues", QueueBodyFuzzer::new),
+            Map.entry("http-reads", RouteFuzzer::new),
             Map.entry("http-writes", WriteBodyFuzzer::new),
             Map.entry("kafka-metadata", KafkaMetadataFuzzer::new),
             Map.entry("patterns", PatternFuzzer::new),
@@ -46,6 +49,7 @@ public final class FuzzTargets {
             Map.entry("remote-objects", RemoteObjectFuzzer::new),
             Map.entry("request-lines", RequestLineFuzzer::new),
             Map.entry("requests", RequestFuzzer::new),
+            Map.entry("restores", RestoreFuzzer::new),
             Map.entry("sasl", SaslFuzzer::new),
             Map.entry("schedules", ScheduleFuzzer::new),
             Map.entry("schemas", SchemaFuzzer::new),

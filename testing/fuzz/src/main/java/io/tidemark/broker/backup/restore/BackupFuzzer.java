@@ -51,7 +51,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
  */
 public final class BackupFuzzer implements FuzzTarget {
     private static final List<BlockKind> KINDS = List.of(BlockKind.values());
-    private static final ClusterImage CLUSTER = ClusterImage.EMPTY.replay(List.of(
+    static final ClusterImage CLUSTER = ClusterImage.EMPTY.replay(List.of(
             Events.featureLevel("metadata.version", KnownFeatures.WITH_BACKUPS), Events.registered(1, 1),
             Events.unfenced(1, 1)), 3).after();
 
@@ -79,7 +79,7 @@ public final class BackupFuzzer implements FuzzTarget {
         }
     }
 
-    private static boolean isIntact(SampleBackup backup, RestorePoint point) throws IOException {
+    static boolean isIntact(SampleBackup backup, RestorePoint point) throws IOException {
         return new PointVerifier(backup.store, point, new TransferWindow(Runnable::run, 0),
                 new BackupJob(new SimulatedClock()))
                 .run(Optional.empty()).getDefectsList().stream()

@@ -1,5 +1,10 @@
 package io.tidemark.broker.backup.restore;
 
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import io.tidemark.broker.backup.store.PointTerms;
+import io.tidemark.testing.fuzz.FuzzInput;
+import java.util.stream.LongStream;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.tidemark.broker.backup.store.BlockAddress;
@@ -37,8 +42,12 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 /** A store with a small restore point. One kind of its blocks may have any payload, under right checksums. */
 final class SampleBackup {
     static final PointName NAME = new PointName("0123456789ab", 1);
+    /** That of the point. The timestamp of each record is its offset. */
+    static final int TIME_MS = 12;
 
     private static final String TOPIC_ID = new Uuid(7, 7).toString();
+    private static final int LEADER_EPOCH = 3;
+    private static final long PRODUCER_ID = 1;
 
     final ObjectStore store;
     private final Map<BlockKind, ByteBuffer> payloads = new EnumMap<>(BlockKind.class);
@@ -51,7 +60,7 @@ final class SampleBackup {
         disk.createDirectories(root);
         store = DirectoryStore.open(disk, root, new SimulatedClock(), new SeededRandomness(0));
         writer = new BlockWriter(store, NAME, new TransferWindow(Runnable::run, 0), new SeededRandomness(0));
-        BlockAddress point = write(BlockKind.POINT, point());
+        BlockAddress point = write(BlockKind.POINT, point(), PointTerms.newBuilder().setRetentionMs(5).addMounts("mount").build());
         store.put(NAME.objectName(), Contents.of(store.read(blocks().objectOf(point), 0, Integer.MAX_VALUE)));
     }
 
@@ -64,12 +73,13 @@ final class SampleBackup {
     }
 
     private RestorePoint point() throws IOException {
+        SavedLog log = log();
         ByteString bytes = ByteString.copyFrom(new byte[32]);
         RestorePoint.Builder point = RestorePoint.newBuilder().setHistory(NAME.history())
-                .setNumber(NAME.number()).setTimeMs(9)
-                .addLogs(write(BlockKind.LOGS, log()))
+                .setNumber(NAME.number()).setTimeMs(TIME_MS)
+                .addLogs(write(BlockKind.LOGS, log, log.toBuilder().setPartition(1).build()))
                 .addTopics(write(BlockKind.TOPICS, SavedTopic.newBuilder().setId(TOPIC_ID).setName("orders")
-                        .setPartitionCount(1).setReplicationFactor(3).putConfigs("retention.ms", "5")
+                        .setPartitionCount(2).setReplicationFactor(3).putConfigs("retention.ms", "5")
                         .putDefaults("cleanup.policy", "delete").build()))
                 .addOffsets(write(BlockKind.OFFSETS,
                         SavedOffsets.newBuilder().setGroup("billing").setTopicId(TOPIC_ID)
@@ -85,16 +95,35 @@ final class SampleBackup {
         return point.build();
     }
 
+    /** Has a page with one transaction and the start of a second, and an extent with the rest. */
     private SavedLog log() throws IOException {
-        payloads.putIfAbsent(BlockKind.BATCHES, MemoryRecords.withRecords(5L, Compression.NONE, 3,
-                new SimpleRecord(7, new byte[1]), new SimpleRecord(8, new byte[1])).buffer());
-        LogExtent sealed = LogExtent.newBuilder().setBaseOffset(5).setEndOffset(7).setLastEpoch(3)
-                .setBytes(payload(BlockKind.BATCHES).remaining()).setFirstTimestampMs(8).setMaxTimestampMs(8)
-                .setLayout(LogExtent.Layout.SEALED).setBlock(write(BlockKind.BATCHES)).build();
-        return SavedLog.newBuilder().setTopicId(TOPIC_ID).setLeaderEpoch(3).setStartOffset(6).setEndOffset(7)
-                .addExtents(sealed.toBuilder().setLayout(LogExtent.Layout.PAGE)
-                        .setBlock(write(BlockKind.EXTENTS, sealed)))
-                .build();
+        payloads.putIfAbsent(BlockKind.BATCHES, firstBatches(Compression.NONE));
+        LogExtent first = extent(5, 9, write(BlockKind.BATCHES));
+        LogExtent last = extent(9, 12, writer.seal(BlockKind.BATCHES, List.of(records(9, 11, Compression.NONE), commit(11))));
+        return SavedLog.newBuilder().setTopicId(TOPIC_ID).setLeaderEpoch(LEADER_EPOCH).setStartOffset(6).setEndOffset(12)
+                .addExtents(first.toBuilder().setLayout(LogExtent.Layout.PAGE).setBlock(write(BlockKind.EXTENTS, first)))
+                .addExtents(last).build();
+    }
+
+    static ByteBuffer firstBatches(Compression codec) {
+        return ByteBuffer.wrap(FuzzInput.of(records(5, 7, codec), commit(7), records(8, 9, codec)));
+    }
+
+    private static ByteBuffer records(long baseOffset, long endOffset, Compression codec) {
+        return MemoryRecords.withTransactionalRecords(baseOffset, codec, PRODUCER_ID, (short) 0, 0, LEADER_EPOCH,
+                LongStream.range(baseOffset, endOffset).mapToObj(each -> new SimpleRecord(each, new byte[1]))
+                        .toArray(SimpleRecord[]::new)).buffer();
+    }
+
+    private static ByteBuffer commit(long offset) {
+        return MemoryRecords.withEndTransactionMarker(offset, offset, LEADER_EPOCH, PRODUCER_ID, (short) 0,
+                new EndTransactionMarker(ControlRecordType.COMMIT, 0)).buffer();
+    }
+
+    private static LogExtent extent(long baseOffset, long endOffset, BlockAddress block) {
+        return LogExtent.newBuilder().setBaseOffset(baseOffset).setEndOffset(endOffset).setLastEpoch(LEADER_EPOCH)
+                .setBytes(block.getLength()).setFirstTimestampMs(baseOffset + 1).setMaxTimestampMs(endOffset - 1)
+                .setLayout(LogExtent.Layout.SEALED).setBlock(block).build();
     }
 
     private BlockAddress write(BlockKind kind, MessageLite... messages) throws IOException {

@@ -1,12 +1,5 @@
 package io.tidemark.broker.rest;
 
-import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
-import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
-import org.apache.kafka.common.message.ListOffsetsResponseData;
-import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
-import org.apache.kafka.common.message.ListOffsetsRequestData;
-import org.apache.kafka.common.requests.ListOffsetsRequest;
-import org.jspecify.annotations.Nullable;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.broker.rest.client.LinkDialer;
@@ -37,6 +30,11 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
@@ -58,7 +56,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Three brokers with one topic and one share group, as far as the gateway can tell: logs, leaders, locks and members. Their
@@ -249,16 +249,19 @@ final class ModelBrokers implements LinkDialer {
             int partition = wanted.partitionIndex();
             return new ListOffsetsResponseData().setTopics(List.of(new ListOffsetsTopicResponse()
                     .setPartitions(List.of(new ListOffsetsPartitionResponse().setErrorCode(errorOf(partition))
-                            .setOffset(wanted.timestamp() == ListOffsetsRequest.EARLIEST_TIMESTAMP ? 0 : logs.get(partition).size())))));
+                            .setOffset(wanted.timestamp() == ListOffsetsRequest.EARLIEST_TIMESTAMP ? 0
+                                    : logs.get(partition).size())))));
         }
 
         private ApiMessage fetch(FetchPartition wanted) {
             int end = logs.get(wanted.partition()).size();
             return new FetchResponseData().setResponses(List.of(new FetchableTopicResponse()
                     .setPartitions(List.of(new FetchResponseData.PartitionData()
-                            .setErrorCode(wanted.fetchOffset() > end ? Errors.OFFSET_OUT_OF_RANGE.code() : errorOf(wanted.partition()))
+                            .setErrorCode(wanted.fetchOffset() > end ? Errors.OFFSET_OUT_OF_RANGE.code()
+                                    : errorOf(wanted.partition()))
                             .setHighWatermark(end).setLastStableOffset(end)
-                            .setRecords(batch(wanted.partition(), (int) Math.min(wanted.fetchOffset(), end)))))));
+                            .setRecords(
+                                    batch(wanted.partition(), (int) Math.min(wanted.fetchOffset(), end)))))));
         }
 
         private ApiMessage take(ShareFetchRequestData request) {

@@ -1,8 +1,5 @@
 package io.tidemark.broker.rest;
 
-import io.tidemark.broker.registry.state.SubjectVersion;
-import io.tidemark.broker.registry.state.RegistryRecord;
-import java.util.Optional;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,6 +14,8 @@ import io.tidemark.broker.http.RequestHead;
 import io.tidemark.broker.registry.resolve.ParsedSchemas;
 import io.tidemark.broker.registry.state.RegistryImage;
 import io.tidemark.broker.registry.state.RegistryImages;
+import io.tidemark.broker.registry.state.RegistryRecord;
+import io.tidemark.broker.registry.state.SubjectVersion;
 import io.tidemark.broker.registry.validation.ValueSchemas;
 import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestCall;
@@ -40,6 +39,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -63,7 +63,8 @@ final class SimulatedGateway {
 
         ModelRegistry(List<SubjectVersion> versions) {
             this.versions = versions;
-            image = RegistryImage.EMPTY.after(versions.stream().<RegistryRecord>map(RegistryRecord.PutVersion::new).toList());
+            image = RegistryImage.EMPTY
+                    .after(versions.stream().<RegistryRecord>map(RegistryRecord.PutVersion::new).toList());
         }
 
         @Override
@@ -90,7 +91,8 @@ final class SimulatedGateway {
         @Override
         public CompletableFuture<HttpReply> handle(HttpCall call) {
             return completedFuture(versions.stream()
-                    .filter(each -> List.of(Integer.toString(each.id()), each.guid().toString()).contains(call.path().getLast()))
+                    .filter(each -> List.of(Integer.toString(each.id()), each.guid().toString())
+                            .contains(call.path().getLast()))
                     .findFirst().map(each -> JsonReplies.ok(json -> json.writeRaw(each.toJson().toString())))
                     .orElseGet(() -> refusal(404, "There is no such schema.")));
         }
@@ -119,7 +121,8 @@ final class SimulatedGateway {
         this(loop, workers, clock, brokers, random, new ModelRegistry(List.of()));
     }
 
-    SimulatedGateway(Shard loop, Executor workers, Clock clock, ModelBrokers brokers, Randomness random, ModelRegistry registry) {
+    SimulatedGateway(Shard loop, Executor workers, Clock clock, ModelBrokers brokers, Randomness random,
+            ModelRegistry registry) {
         this.registry = registry;
         this.workers = workers;
         RestMetrics metrics = new RestMetrics();
@@ -148,11 +151,14 @@ final class SimulatedGateway {
     }
 
     /** Returns nothing if no route has the method and the path. */
-    Optional<CompletableFuture<HttpReply>> send(RequestHead head, String body, CompletableFuture<Void> interrupted) {
+    Optional<CompletableFuture<HttpReply>> send(RequestHead head, String body,
+            CompletableFuture<Void> interrupted) {
         RecordCall call = new RecordCall(registry, head, Utils.utf8(body), interrupted);
-        return routes.stream().filter(each -> each.matches(head.path()) && each.method().equals(head.method()))
+        return routes.stream()
+                .filter(each -> each.matches(head.path()) && each.method().equals(head.method()))
                 .findFirst()
-                .map(route -> completedFuture(new RestCall(Delegation.getDefaultInstance(), call, route.variables(head.path()), registry))
+                .map(route -> completedFuture(new RestCall(Delegation.getDefaultInstance(), call,
+                        route.variables(head.path()), registry))
                         .thenComposeAsync(route.handler(), workers)
                         .exceptionally(failure -> JsonReplies.failure(RestError.of(failure)))
                         .thenApply(reply -> JsonReplies.asAccepted(reply, head)));

@@ -66,7 +66,8 @@ final class ReplyReader {
     private void readEvent(Map<String, String> fields) throws IOException {
         JsonNode data = MAPPER.readTree(fields.get("data"));
         if (fields.containsKey("event")) {
-            assertThat(fields).containsEntry("event", "position").containsEntry("id", data.path("next_offset").asText());
+            assertThat(fields).containsEntry("event", "position").containsEntry("id",
+                    data.path("next_offset").asText());
         } else {
             readRecord(data);
             assertThat(fields).containsEntry("id", Integer.toString(nextOffset));
@@ -78,7 +79,8 @@ final class ReplyReader {
         assertThat(nextOffset).isIn(-1, offset);
         nextOffset = offset + 1;
         Record record = stored.get(offset);
-        assertThat(Instant.parse(shown.path("timestamp").asText()).toEpochMilli()).isEqualTo(record.timestamp());
+        assertThat(Instant.parse(shown.path("timestamp").asText()).toEpochMilli())
+                .isEqualTo(record.timestamp());
         assertShows(shown.required("key"), record.key());
         assertShows(shown.required("value"), record.value());
         assertThat(shown.required("headers").size()).isEqualTo(record.headers().length);

@@ -60,23 +60,30 @@ public final class RouteFuzzer implements FuzzTarget {
 
     private static SubjectVersion version(int id, SchemaType type, String text) {
         SchemaContent content = new SchemaContent(type, text, List.of(), null, null);
-        return new SubjectVersion(new VersionKey(SubjectName.parse("jobs-value"), id), id, content.guid(), content, false, 0);
+        return new SubjectVersion(new VersionKey(SubjectName.parse("jobs-value"), id), id, content.guid(),
+                content, false, 0);
     }
 
     @Override
     public List<byte[]> validInputs() {
         byte[] json = "{\"a\":[\"\\n\\u00e4 😀\",\r\n-1.5e3]}".getBytes(UTF_8);
-        ByteBuffer batch = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(0, json, null), recordOf(json),
-                new SimpleRecord(1, null, json, new Header[] {new RecordHeader("__value_schema_id", new byte[17])})).buffer();
+        ByteBuffer batch = MemoryRecords
+                .withRecords(Compression.NONE, new SimpleRecord(0, json, null), recordOf(json),
+                        new SimpleRecord(1, null, json,
+                                new Header[] {new RecordHeader("__value_schema_id", new byte[17])}))
+                .buffer();
         return List.of(get(RECORDS + "&format=json&key_format=string", "application/json", json),
                 get(RECORDS + "&format=schema", "text/event-stream", FuzzInput.of(0, 0, 0, 0, 1, json)),
-                get(RECORDS + "&format=schema", "", FuzzInput.of(0, 0, 0, 0, 2, 2, 2, (int) 'k', 0, 2, (int) 'v', 0)),
+                get(RECORDS + "&format=schema", "",
+                        FuzzInput.of(0, 0, 0, 0, 2, 2, 2, (int) 'k', 0, 2, (int) 'v', 0)),
                 get(RECORDS + "&format=schema", "", FuzzInput.of(0, 0, 0, 0, 3, 0, 10, 1, (int) 'v')),
                 get(RECORDS + "&offset=latest&isolation_level=read_uncommitted", "text/event-stream", json),
                 get("/topics/j%6Fbs/partitions/1/offsets", "", json),
                 get("http://node/topics/jobs/partitions", "application/vnd.kafka.v2+json", json),
-                FuzzInput.of(0, RECORDS + "&max_records=1&max_bytes=9&format=binary", "text/event-stream", "", "1", 1, 0, batch),
-                FuzzInput.of(1, "/topics/jobs/partitions/1", "", "application/vnd.kafka.binary.v2+json; charset=utf-8", "", 0),
+                FuzzInput.of(0, RECORDS + "&max_records=1&max_bytes=9&format=binary", "text/event-stream", "",
+                        "1", 1, 0, batch),
+                FuzzInput.of(1, "/topics/jobs/partitions/1", "",
+                        "application/vnd.kafka.binary.v2+json; charset=utf-8", "", 0),
                 FuzzInput.of(2, "/v3/clusters/cluster/topics/jobs/records", "", "application/json", "", 0),
                 FuzzInput.of(3, "/queues/billing/receive", "", "application/json", "", 1, 1, batch));
     }
@@ -89,7 +96,8 @@ public final class RouteFuzzer implements FuzzTarget {
     public boolean accepts(byte[] input) throws IOException {
         FuzzInput in = new FuzzInput(input);
         String body = in.choice(BODIES);
-        Optional<RequestHead> head = RequestHeads.parse(body.isEmpty() ? HttpMethod.GET : HttpMethod.POST, in.text(),
+        Optional<RequestHead> head = RequestHeads.parse(body.isEmpty() ? HttpMethod.GET : HttpMethod.POST,
+                in.text(),
                 Map.of("Accept", in.text(), "Content-Type", in.text(), "Last-Event-ID", in.text()));
         Optional<MemoryRecords> stored = in.flag() ? validated(in)
                 : Optional.of(MemoryRecords.withRecords(Compression.NONE, recordOf(in.rest())));
@@ -97,13 +105,16 @@ public final class RouteFuzzer implements FuzzTarget {
     }
 
     private static SimpleRecord recordOf(byte[] data) {
-        return new SimpleRecord(NOW_MS, data, data, new Header[] {new RecordHeader(new String(data, UTF_8), data)});
+        return new SimpleRecord(NOW_MS, data, data,
+                new Header[] {new RecordHeader(new String(data, UTF_8), data)});
     }
 
     /** Returns the batch as a leader would store it. */
     private static Optional<MemoryRecords> validated(FuzzInput in) throws IOException {
-        MemoryRecords sent = MemoryRecords.readableRecords(BatchFuzzer.repaired(in.choice(List.of(CompressionType.values())), in.rest()));
-        if (!(BatchFrame.find(sent, ApiKeys.PRODUCE.latestVersion()) instanceof BatchValidation.Valid(ByteBuffer found)))
+        MemoryRecords sent = MemoryRecords.readableRecords(
+                BatchFuzzer.repaired(in.choice(List.of(CompressionType.values())), in.rest()));
+        if (!(BatchFrame.find(sent,
+                ApiKeys.PRODUCE.latestVersion()) instanceof BatchValidation.Valid(ByteBuffer found)))
             return Optional.empty();
         RecordChecks checks = RecordChecks.read(found, LogConfig.DEFAULT, NOW_MS, null);
         return checks.finish() instanceof BatchValidation.Valid(ByteBuffer stored) && checks.havePassed()
@@ -116,7 +127,8 @@ public final class RouteFuzzer implements FuzzTarget {
         SeededRandomness random = new SeededRandomness(0);
         ModelBrokers brokers = new ModelBrokers(loop, scheduler.clock(), random);
         brokers.store(stored);
-        Optional<CompletableFuture<HttpReply>> call = new SimulatedGateway(loop, loop, scheduler.clock(), brokers, random, registry)
+        Optional<CompletableFuture<HttpReply>> call = new SimulatedGateway(loop, loop, scheduler.clock(),
+                brokers, random, registry)
                 .send(head, body, new CompletableFuture<>());
         if (call.isEmpty())
             return false;

@@ -39,7 +39,8 @@ public final class ScheduleFuzzer implements FuzzTarget {
     private static final List<String> NAMES = List.of(ScheduleHeaders.EPOCH, ScheduleHeaders.DELAY_MS,
             ScheduleHeaders.TARGET_TOPIC,
             ScheduleHeaders.TARGET_PARTITION, ScheduleHeaders.TARGET_KEY, ScheduleHeaders.KEY,
-            ScheduleHeaders.PREFIX, "other", ScheduleHeaders.TOPIC, ScheduleHeaders.OFFSET, ScheduleHeaders.TIMESTAMP);
+            ScheduleHeaders.PREFIX, "other", ScheduleHeaders.TOPIC, ScheduleHeaders.OFFSET,
+            ScheduleHeaders.TIMESTAMP);
     private static final int MAX_HEADERS = 8;
     private static final long NOW_MS = 1_800_000_000_000L;
     private static final byte[] KEY = "id".getBytes(UTF_8);

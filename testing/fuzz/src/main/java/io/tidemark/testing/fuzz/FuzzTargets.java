@@ -1,10 +1,10 @@
 package io.tidemark.testing.fuzz;
 
-import io.tidemark.broker.backup.restore.RestoreFuzzer;
-import io.tidemark.broker.rest.RouteFuzzer;
 import io.tidemark.broker.backup.restore.BackupFuzzer;
+import io.tidemark.broker.backup.restore.RestoreFuzzer;
 import io.tidemark.broker.fetch.TaggedFieldFuzzer;
 import io.tidemark.broker.http.RequestLineFuzzer;
+import io.tidemark.broker.rest.RouteFuzzer;
 import io.tidemark.broker.rest.queue.QueueBodyFuzzer;
 import io.tidemark.broker.rest.write.WriteBodyFuzzer;
 import io.tidemark.broker.scheduler.ScheduleFuzzer;

@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class RecordRenderer {
     /** The most JSON that schemas may produce for a reply, since it can be far larger than the payloads. */
     private static final int MAX_DECODED_CHARS = 4 << 20;
+    private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
 
     /** The keys or the values of the records. */
     private record RenderedPart(String name, ShownFormat format, String schemaHeader,
@@ -141,11 +144,17 @@ public final class RecordRenderer {
         try {
             String value = schema.toJson(tagged.payload());
             decodedChars += value.length();
-            writeRaw(json, schema.typeName(), value);
+            writeRaw(json, schema.typeName(), withEscapedHalves(value));
             json.writeNumberField("schema_id", schema.id());
         } catch (InvalidPayloadException e) {
             writeBinary(json, data, "It does not match schema " + schema.id() + ": " + e.getMessage());
         }
+    }
+
+    /** JSON may have half a surrogate pair in a string, but UTF-8 can carry it only as an escape. */
+    private static String withEscapedHalves(String json) {
+        return UNPAIRED_SURROGATE.matcher(json).replaceAll(
+                half -> Matcher.quoteReplacement("\\u" + Integer.toHexString(half.group().charAt(0))));
     }
 
     private String whyUndecoded(@Nullable SchemaPayload tagged) {

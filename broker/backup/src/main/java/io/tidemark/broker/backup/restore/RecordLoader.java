@@ -106,8 +106,8 @@ final class RecordLoader implements IntactBlocks.ExtentSink {
             gaps.extend(log.partition(), batch.baseOffset(), end);
             fillUpTo(end, batch.leaderEpoch());
         } else {
-            log.append(batch.isControl() ? SyntheticBatches.abortInsteadOf(batch)
-                    : BatchRewrite.endingBefore(batch, end));
+            log.append(SavedBatches.parse(batch, () -> batch.isControl()
+                    ? SyntheticBatches.abortInsteadOf(batch) : BatchRewrite.endingBefore(batch, end)));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.broker.backup.restore;
 
+import io.tidemark.broker.backup.store.BlockAddress;
 import io.tidemark.broker.backup.store.BlockReader;
 import io.tidemark.broker.backup.store.PartitionId;
 import io.tidemark.broker.backup.store.RestorePoint;
@@ -19,11 +20,16 @@ import org.apache.kafka.common.Uuid;
 final class SavedRanges {
     /** Stands for a log whose list is lost. */
     static final SavedRange LOST = new SavedRange(0, 0, 0, -1, 0);
+    /** Each log in a list has at least the id of its topic. */
+    private static final int MIN_LOG_BYTES = 22;
 
     private final Map<PartitionId, SavedRange> byPartition = new HashMap<>();
     private final Set<String> damage;
+    /** The most logs that the lists have room for, the lost ones included. */
+    private final long maxLogs;
 
     SavedRanges(BlockReader blocks, RestorePoint point) throws IOException {
+        maxLogs = point.getLogsList().stream().mapToLong(BlockAddress::getLength).sum() / MIN_LOG_BYTES;
         damage = new IntactBlocks(blocks).forEachLog(point, log -> {
             if (SavedRange.isWhole(log))
                 byPartition.put(PartitionId.of(log), SavedRange.of(log));
@@ -44,6 +50,10 @@ final class SavedRanges {
 
     /** Returns the ranges of a topic by partition number. */
     List<SavedRange> of(SavedTopic topic, boolean skipsDamage) throws DamagedObjectException {
+        if (!damage.isEmpty() && topic.getPartitionCount() > maxLogs)
+            throw new DamagedObjectException(
+                    "The restore point lists fewer logs than the " + topic.getPartitionCount()
+                            + " partitions of " + topic.getName() + ": choose another point.");
         List<SavedRange> ranges = new ArrayList<>();
         for (int number = 0; number < topic.getPartitionCount(); number++) {
             Optional<SavedRange> range = find(new PartitionId(Uuid.fromString(topic.getId()), number));

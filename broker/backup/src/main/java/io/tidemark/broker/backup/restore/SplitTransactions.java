@@ -121,11 +121,11 @@ final class SplitTransactions {
         return began != null && began < batch.producerEpoch();
     }
 
-    private static boolean isCommit(RecordBatch batch) {
-        TransactionMarker marker = batch.isTransactional() && batch.isControl()
-                ? TransactionMarker.read(batch)
-                : null;
-        return marker != null && !marker.isAbort();
+    private static boolean isCommit(RecordBatch batch) throws IOException {
+        return batch.isTransactional() && batch.isControl() && SavedBatches.parse(batch, () -> {
+            TransactionMarker marker = TransactionMarker.read(batch);
+            return marker != null && !marker.isAbort();
+        });
     }
 
     /** Returns a test for the ids of the producers that may lose a commit in some partitions, if there are any. */

@@ -48,7 +48,7 @@ final class TimeCut {
                 @Override
                 public void accept(RecordBatch batch) throws IOException {
                     if (batch.baseOffset() < endOffset)
-                        lowerTo(firstLaterOffset(batch));
+                        lowerTo(SavedBatches.parse(batch, () -> firstLaterOffset(batch)));
                     transactions.findExcluded(id, batch, endOffset);
                 }
 

@@ -96,7 +96,10 @@ public record BlockReader(ObjectStore store, String history) {
     }
 
     public List<SavedTopic> topicsOf(RestorePoint point) throws IOException {
-        return readAll(BlockKind.TOPICS, point.getTopicsList(), SavedTopic.parser());
+        List<SavedTopic> topics = readAll(BlockKind.TOPICS, point.getTopicsList(), SavedTopic.parser());
+        if (!StoredValues.areDistinct(topics))
+            throw BlockKind.damaged(objectOf(point.getTopics(0)), "a topic is listed twice");
+        return topics;
     }
 
     public void forEachLog(RestorePointOrBuilder point, BlockingSink<SavedLog> sink) throws IOException {

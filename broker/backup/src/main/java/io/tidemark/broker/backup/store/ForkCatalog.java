@@ -56,7 +56,8 @@ public record ForkCatalog(ObjectStore store) {
         List<HistoryFork> forks = new ArrayList<>();
         for (StoredObject each : newest) {
             try {
-                JsonObject.find(store, each.name(), MAX_FORK_BYTES, HistoryFork.class).ifPresent(forks::add);
+                JsonObject.find(store, each.name(), MAX_FORK_BYTES, HistoryFork.class)
+                        .filter(HistoryFork::hasValidNames).ifPresent(forks::add);
             } catch (DamagedObjectException | ArchivedObjectException e) {
                 LOG.debug("Ignoring {}: {}", each.name(), e.getMessage());
             }

@@ -25,6 +25,11 @@ public record HistoryFork(int format, String history, String parentHistory, long
         return new PointName(parentHistory, parentNumber);
     }
 
+    /** Readers make names of objects from its histories, and quote them. */
+    boolean hasValidNames() {
+        return parent().isWellFormed() && new PointName(history, 1).isWellFormed();
+    }
+
     public boolean hasParent() {
         return !parentHistory.equals(NO_PARENT);
     }

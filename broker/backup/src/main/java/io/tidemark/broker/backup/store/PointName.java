@@ -50,6 +50,11 @@ public record PointName(String history, long number) {
                 : Optional.empty();
     }
 
+    /** Whether it has the form that {@link #parse} accepts. */
+    boolean isWellFormed() {
+        return TEXT.matcher(toString()).matches();
+    }
+
     public PointName next() {
         return new PointName(history, number + 1);
     }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.backup.store;
 
+import java.util.List;
 import org.apache.kafka.common.Uuid;
 
 /** Checks the values that readers use without further checks. A checksum shows only that a block is as it was written. */
@@ -19,6 +20,11 @@ final class StoredValues {
             case SealedSecret secret -> !secret.getSalt().isEmpty();
             default -> true;
         };
+    }
+
+    static boolean areDistinct(List<SavedTopic> topics) {
+        return topics.stream().map(SavedTopic::getId).distinct().count() == topics.size()
+                && topics.stream().map(SavedTopic::getName).distinct().count() == topics.size();
     }
 
     private static boolean isAddress(BlockAddress block) {

@@ -8,6 +8,7 @@ import io.tidemark.broker.backup.job.BackupJob;
 import io.tidemark.broker.backup.job.LogLimit;
 import io.tidemark.broker.backup.job.RestoreStep;
 import io.tidemark.broker.backup.store.BlockKind;
+import io.tidemark.broker.backup.store.ObjectAudit;
 import io.tidemark.broker.backup.store.PartitionId;
 import io.tidemark.broker.backup.store.PointCatalog;
 import io.tidemark.broker.backup.store.RestorePoint;
@@ -15,7 +16,6 @@ import io.tidemark.broker.backup.store.RetentionChanges;
 import io.tidemark.broker.backup.store.SavedLog;
 import io.tidemark.broker.backup.store.SavedRange;
 import io.tidemark.broker.backup.store.TransferWindow;
-import io.tidemark.broker.backup.store.ObjectAudit;
 import io.tidemark.broker.search.BatchFuzzer;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
@@ -54,8 +54,10 @@ public final class RestoreFuzzer implements FuzzTarget {
             BlockKind.TOPICS, BlockKind.POINT);
     private static final String HISTORY = SampleBackup.NAME.history();
     private static final ClusterImage CLUSTER = BackupFuzzer.CLUSTER.replay(List.of(Events.record()
-            .setBackupChanged(BackupChanged.newBuilder().setNewest(PointIdentity.newBuilder().setHistory(HISTORY)
-                    .setNumber(SampleBackup.NAME.number()))).build()), 4).after();
+            .setBackupChanged(
+                    BackupChanged.newBuilder().setNewest(PointIdentity.newBuilder().setHistory(HISTORY)
+                            .setNumber(SampleBackup.NAME.number())))
+            .build()), 4).after();
     private static final int NO_LOSS = 255;
 
     /** Refuses what a follower would, and follows the transactions. */
@@ -93,7 +95,8 @@ public final class RestoreFuzzer implements FuzzTarget {
                     open.remove(batch.producerId());
                 else if (batch.isTransactional())
                     open.putIfAbsent(batch.producerId(),
-                            new UnendedTransaction(batch.producerId(), batch.producerEpoch(), batch.baseOffset()));
+                            new UnendedTransaction(batch.producerId(), batch.producerEpoch(),
+                                    batch.baseOffset()));
                 nextOffset = batch.nextOffset();
                 epoch = Math.max(epoch, batch.leaderEpoch());
             }
@@ -107,10 +110,13 @@ public final class RestoreFuzzer implements FuzzTarget {
         for (int kind = 0; kind < KINDS.size(); kind++)
             inputs.add(FuzzInput.of(0, kind, NO_LOSS, 1, 9, backup.payload(KINDS.get(kind))));
         for (CompressionType codec : CompressionType.values())
-            inputs.add(FuzzInput.of(0, 0, NO_LOSS, 0, 6, SampleBackup.firstBatches(Compression.of(codec).build())));
-        inputs.add(FuzzInput.of(1, """
-                {"format":1,"history":"%s","parentHistory":"ffffffffffff","parentNumber":3,"cause":"SECOND_WRITER",
-                "evidence":"","recoveryId":0,"retentionMs":5,"timeMs":0,"lastNumber":1}""".formatted(HISTORY).getBytes(UTF_8)));
+            inputs.add(FuzzInput.of(0, 0, NO_LOSS, 0, 6,
+                    SampleBackup.firstBatches(Compression.of(codec).build())));
+        inputs.add(FuzzInput.of(1,
+                """
+                        {"format":1,"history":"%s","parentHistory":"ffffffffffff","parentNumber":3,"cause":"SECOND_WRITER",
+                        "evidence":"","recoveryId":0,"retentionMs":5,"timeMs":0,"lastNumber":1}"""
+                        .formatted(HISTORY).getBytes(UTF_8)));
         return inputs;
     }
 
@@ -121,12 +127,14 @@ public final class RestoreFuzzer implements FuzzTarget {
             return acceptsJson(ByteBuffer.wrap(in.rest()));
         BlockKind kind = in.choice(KINDS);
         int lostIndex = in.index(NO_LOSS + 1);
-        RestoreArguments.Builder arguments = RestoreArguments.newBuilder().setTopicPattern(".*").setSkipDamaged(in.flag());
+        RestoreArguments.Builder arguments = RestoreArguments.newBuilder().setTopicPattern(".*")
+                .setSkipDamaged(in.flag());
         int untilMs = in.index(SampleBackup.TIME_MS + 1);
         if (untilMs > 0)
             arguments.setUntilMs(untilMs);
         ByteBuffer payload = ByteBuffer.wrap(in.rest());
-        SampleBackup backup = new SampleBackup(Map.of(kind, kind == BlockKind.BATCHES ? withChecksums(payload) : payload));
+        SampleBackup backup = new SampleBackup(
+                Map.of(kind, kind == BlockKind.BATCHES ? withChecksums(payload) : payload));
         try {
             restore(backup, lostIndex, arguments.build());
             return true;
@@ -140,7 +148,8 @@ public final class RestoreFuzzer implements FuzzTarget {
         int end = FollowerChecks.wholeBatches(batches, batch);
         for (int at = 0; at < end; at += batch.sizeInBytes()) {
             int size = batch.wrap(batches, at).sizeInBytes();
-            batches.put(at, BatchFuzzer.repaired(CompressionType.NONE, Utils.toArray(batches, at, size)), 0, size);
+            batches.put(at, BatchFuzzer.repaired(CompressionType.NONE, Utils.toArray(batches, at, size)), 0,
+                    size);
         }
         return batches;
     }
@@ -154,10 +163,12 @@ public final class RestoreFuzzer implements FuzzTarget {
             assertThat(each).isEqualTo(Printable.of(each));
         for (OwnHistory each : OwnHistory.of(catalog, CLUSTER))
             catalog.findIntact(each.last());
-        return !new RetentionChanges(backup.store, HISTORY).read().isEmpty() && catalog.forks().originOf(HISTORY).isPresent();
+        return !new RetentionChanges(backup.store, HISTORY).read().isEmpty()
+                && catalog.forks().originOf(HISTORY).isPresent();
     }
 
-    private static void restore(SampleBackup backup, int lostIndex, RestoreArguments arguments) throws IOException {
+    private static void restore(SampleBackup backup, int lostIndex, RestoreArguments arguments)
+            throws IOException {
         PointCatalog catalog = new PointCatalog(backup.store);
         assertDoesNotThrow(() -> catalog.termsOf(SampleBackup.NAME));
         RestorePoint point = new RestoreSource(catalog, CLUSTER, arguments).point();
@@ -168,7 +179,8 @@ public final class RestoreFuzzer implements FuzzTarget {
         BackupJob job = new BackupJob(new SimulatedClock());
         RestorePlan plan = RestorePlan.of(backup.blocks(), point, arguments, CLUSTER);
         if (arguments.hasUntilMs()) {
-            TimeCut cut = new TimeCut(new LogScan(blocks, downloads(), arguments.getSkipDamaged(), job), arguments.getUntilMs());
+            TimeCut cut = new TimeCut(new LogScan(blocks, downloads(), arguments.getSkipDamaged(), job),
+                    arguments.getUntilMs());
             plan = cut.apply(plan, Optional.empty());
             cut.warnings(plan);
         }
@@ -194,11 +206,13 @@ public final class RestoreFuzzer implements FuzzTarget {
     }
 
     /** Returns where the restored log ends. */
-    private static long load(IntactBlocks blocks, SavedLog saved, LogLimit limit, boolean skipsDamage) throws IOException {
+    private static long load(IntactBlocks blocks, SavedLog saved, LogLimit limit, boolean skipsDamage)
+            throws IOException {
         LoadedLog log = new LoadedLog(SavedRange.of(saved).baseOffset());
         TransferWindow downloads = downloads();
         blocks.download(saved, downloads, new RecordLoader(log, limit,
-                skipsDamage ? RestoreStep.OnDamage.SKIP : RestoreStep.OnDamage.FAIL, new LogGaps(), new BackupJob(new SimulatedClock())));
+                skipsDamage ? RestoreStep.OnDamage.SKIP : RestoreStep.OnDamage.FAIL, new LogGaps(),
+                new BackupJob(new SimulatedClock())));
         downloads.drain();
         return log.nextOffset();
     }

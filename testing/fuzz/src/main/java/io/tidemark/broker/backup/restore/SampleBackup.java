@@ -1,10 +1,5 @@
 package io.tidemark.broker.backup.restore;
 
-import org.apache.kafka.common.record.internal.ControlRecordType;
-import org.apache.kafka.common.record.internal.EndTransactionMarker;
-import io.tidemark.broker.backup.store.PointTerms;
-import io.tidemark.testing.fuzz.FuzzInput;
-import java.util.stream.LongStream;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.tidemark.broker.backup.store.BlockAddress;
@@ -13,6 +8,7 @@ import io.tidemark.broker.backup.store.BlockReader;
 import io.tidemark.broker.backup.store.BlockWriter;
 import io.tidemark.broker.backup.store.LogExtent;
 import io.tidemark.broker.backup.store.PointName;
+import io.tidemark.broker.backup.store.PointTerms;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SavedLog;
 import io.tidemark.broker.backup.store.SavedOffsets;
@@ -27,6 +23,7 @@ import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
 import io.tidemark.sim.SimulatedDisk;
+import io.tidemark.testing.fuzz.FuzzInput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -34,8 +31,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
@@ -60,7 +60,8 @@ final class SampleBackup {
         disk.createDirectories(root);
         store = DirectoryStore.open(disk, root, new SimulatedClock(), new SeededRandomness(0));
         writer = new BlockWriter(store, NAME, new TransferWindow(Runnable::run, 0), new SeededRandomness(0));
-        BlockAddress point = write(BlockKind.POINT, point(), PointTerms.newBuilder().setRetentionMs(5).addMounts("mount").build());
+        BlockAddress point = write(BlockKind.POINT, point(),
+                PointTerms.newBuilder().setRetentionMs(5).addMounts("mount").build());
         store.put(NAME.objectName(), Contents.of(store.read(blocks().objectOf(point), 0, Integer.MAX_VALUE)));
     }
 
@@ -99,9 +100,12 @@ final class SampleBackup {
     private SavedLog log() throws IOException {
         payloads.putIfAbsent(BlockKind.BATCHES, firstBatches(Compression.NONE));
         LogExtent first = extent(5, 9, write(BlockKind.BATCHES));
-        LogExtent last = extent(9, 12, writer.seal(BlockKind.BATCHES, List.of(records(9, 11, Compression.NONE), commit(11))));
-        return SavedLog.newBuilder().setTopicId(TOPIC_ID).setLeaderEpoch(LEADER_EPOCH).setStartOffset(6).setEndOffset(12)
-                .addExtents(first.toBuilder().setLayout(LogExtent.Layout.PAGE).setBlock(write(BlockKind.EXTENTS, first)))
+        LogExtent last = extent(9, 12,
+                writer.seal(BlockKind.BATCHES, List.of(records(9, 11, Compression.NONE), commit(11))));
+        return SavedLog.newBuilder().setTopicId(TOPIC_ID).setLeaderEpoch(LEADER_EPOCH).setStartOffset(6)
+                .setEndOffset(12)
+                .addExtents(first.toBuilder().setLayout(LogExtent.Layout.PAGE)
+                        .setBlock(write(BlockKind.EXTENTS, first)))
                 .addExtents(last).build();
     }
 
@@ -110,9 +114,12 @@ final class SampleBackup {
     }
 
     private static ByteBuffer records(long baseOffset, long endOffset, Compression codec) {
-        return MemoryRecords.withTransactionalRecords(baseOffset, codec, PRODUCER_ID, (short) 0, 0, LEADER_EPOCH,
-                LongStream.range(baseOffset, endOffset).mapToObj(each -> new SimpleRecord(each, new byte[1]))
-                        .toArray(SimpleRecord[]::new)).buffer();
+        return MemoryRecords
+                .withTransactionalRecords(baseOffset, codec, PRODUCER_ID, (short) 0, 0, LEADER_EPOCH,
+                        LongStream.range(baseOffset, endOffset)
+                                .mapToObj(each -> new SimpleRecord(each, new byte[1]))
+                                .toArray(SimpleRecord[]::new))
+                .buffer();
     }
 
     private static ByteBuffer commit(long offset) {
@@ -121,8 +128,10 @@ final class SampleBackup {
     }
 
     private static LogExtent extent(long baseOffset, long endOffset, BlockAddress block) {
-        return LogExtent.newBuilder().setBaseOffset(baseOffset).setEndOffset(endOffset).setLastEpoch(LEADER_EPOCH)
-                .setBytes(block.getLength()).setFirstTimestampMs(baseOffset + 1).setMaxTimestampMs(endOffset - 1)
+        return LogExtent.newBuilder().setBaseOffset(baseOffset).setEndOffset(endOffset)
+                .setLastEpoch(LEADER_EPOCH)
+                .setBytes(block.getLength()).setFirstTimestampMs(baseOffset + 1)
+                .setMaxTimestampMs(endOffset - 1)
                 .setLayout(LogExtent.Layout.SEALED).setBlock(block).build();
     }
 

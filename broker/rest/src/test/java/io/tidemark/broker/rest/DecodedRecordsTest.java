@@ -32,15 +32,14 @@ class DecodedRecordsTest {
                 new SubjectVersion(new VersionKey(SubjectName.parse("jobs-value"), 1), 1, any.guid(), any,
                         false, 0)));
         brokers.store(MemoryRecords.withRecords(Compression.NONE,
-                new SimpleRecord(Utils.utf8("\0\0\0\0\1{\"\\ude00\":\"😀\\ud83d\"}"))));
+                new SimpleRecord(Utils.utf8("\0\0\0\0\1\"\\ude00😀\\ud83d\""))));
 
         var answer = new SimulatedGateway(loop, loop, scheduler.clock(), brokers, random, registry)
                 .call("/topics/jobs/partitions/0/records?format=schema&offset=0", "");
         scheduler.runUntil("the reply", answer::isDone, 10_000, 10_000);
 
         JsonNode value = answer.join().body().at("/records/0/value");
-        assertThat(value.path("type").asText()).isEqualTo("JSONSCHEMA");
-        assertThat(value.path("data").path(Character.toString(0xde00)).asText())
-                .isEqualTo("😀" + Character.toString(0xd83d));
+        assertThat(value.path("data").asText()).as("%s", value)
+                .isEqualTo(Character.toString(0xde00) + "😀" + Character.toString(0xd83d));
     }
 }

@@ -13,15 +13,15 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 final class SyntheticBatches {
     private SyntheticBatches() {}
 
-    /** Returns an abort marker for each transaction, with consecutive offsets. */
+    /** Returns an abort marker for each transaction, with consecutive offsets. A marker has no negative time or epoch. */
     static ByteBuffer aborts(List<RestoredLog.UnendedTransaction> transactions, long offset, int leaderEpoch,
             long timestampMs) {
         EndTransactionMarker abort = new EndTransactionMarker(ControlRecordType.ABORT,
                 TransactionMarker.NO_COORDINATOR);
         List<ByteBuffer> markers = new ArrayList<>();
         for (RestoredLog.UnendedTransaction each : transactions)
-            markers.add(MemoryRecords.withEndTransactionMarker(offset + markers.size(), timestampMs,
-                    leaderEpoch, each.producerId(), each.producerEpoch(), abort).buffer());
+            markers.add(MemoryRecords.withEndTransactionMarker(offset + markers.size(), Math.max(0, timestampMs),
+                    leaderEpoch, each.producerId(), (short) Math.max(0, each.producerEpoch()), abort).buffer());
         ByteBuffer joined = ByteBuffer.allocate(markers.stream().mapToInt(ByteBuffer::remaining).sum());
         markers.forEach(joined::put);
         return joined.flip();

@@ -93,7 +93,7 @@ public final class RestoreFuzzer implements FuzzTarget {
             for (int at = 0; at < batches.limit(); at += batch.sizeInBytes()) {
                 if (batch.wrap(batches, at).isControl())
                     open.remove(batch.producerId());
-                else if (batch.isTransactional())
+                else if (batch.isTransactional() && batch.hasProducerId())
                     open.putIfAbsent(batch.producerId(),
                             new UnendedTransaction(batch.producerId(), batch.producerEpoch(),
                                     batch.baseOffset()));

@@ -20,8 +20,10 @@ final class SyntheticBatches {
                 TransactionMarker.NO_COORDINATOR);
         List<ByteBuffer> markers = new ArrayList<>();
         for (RestoredLog.UnendedTransaction each : transactions)
-            markers.add(MemoryRecords.withEndTransactionMarker(offset + markers.size(), Math.max(0, timestampMs),
-                    leaderEpoch, each.producerId(), (short) Math.max(0, each.producerEpoch()), abort).buffer());
+            markers.add(MemoryRecords
+                    .withEndTransactionMarker(offset + markers.size(), Math.max(0, timestampMs),
+                            leaderEpoch, each.producerId(), (short) Math.max(0, each.producerEpoch()), abort)
+                    .buffer());
         ByteBuffer joined = ByteBuffer.allocate(markers.stream().mapToInt(ByteBuffer::remaining).sum());
         markers.forEach(joined::put);
         return joined.flip();

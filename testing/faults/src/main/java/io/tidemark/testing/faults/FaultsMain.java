@@ -96,7 +96,7 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--namespaces", description = "Runs in network namespaces, which needs root. That is the default without an engine, for --against and --steady, and if --faults names a power failure or a stall.")
     private boolean inNamespaces;
 
-    @Option(names = "--upgrade-from", paramLabel = "DIR|COMMIT", description = "Starts the nodes from this distribution, or a build of this commit, and adds the fault upgrade (default for that fault: 09756db1).")
+    @Option(names = "--upgrade-from", paramLabel = "DIR|COMMIT", description = "Starts the nodes from this distribution, or a build of this commit, and adds the fault upgrade (default for that fault: the previous release).")
     private @Nullable Path upgradeFrom;
 
     @Option(names = "--insert-bug", description = "Runs a build whose high watermark ignores a follower, to see that the checker finds it.")

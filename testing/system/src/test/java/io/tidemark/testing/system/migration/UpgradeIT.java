@@ -30,16 +30,19 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Rolls three loaded nodes from the previous release to this build, back, and forward again, and raises the feature
- * levels. {@code -Dupgrade.from} names another commit, or the directory of a distribution.
+ * Rolls three loaded nodes from the previous release to this build, back, and forward again. It then raises the feature
+ * levels, if this build has higher ones. {@code -Dupgrade.from} names another commit, or the directory of a distribution.
  */
 @EnabledIfSystemProperty(named = "campaign", matches = "upgrade", disabledReason = "builds the previous release")
 class UpgradeIT {
     /** This node is killed instead of stopped, so that each release recovers the other's files. */
     private static final int KILLED = 2;
 
-    /** A release before 1.0.0 must keep this config of a topic, though it does not show it. */
-    private static final String NEW_KEY = "confluent.value.schema.validation";
+    /** This build's highest level of {@code metadata.version}. */
+    private static final int LEVEL = 4;
+
+    /** The earlier release must keep this config of a topic, though it does not show it. */
+    private static final String NEW_KEY = "min.acks";
 
     private final List<String> users = new ArrayList<>();
     private Releases releases;
@@ -48,6 +51,7 @@ class UpgradeIT {
     private MigrationWorkload workload;
     private GroupReaders readers;
     private URI http;
+    private boolean hasLowerLevel;
 
     @BeforeEach
     void create(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
@@ -72,12 +76,13 @@ class UpgradeIT {
     void aLoadedClusterCanGoBackUntilItsLevelsAreRaised() throws Exception {
         nodes.startAll();
         cluster.provision();
+        hasLowerLevel = !commonMetadata().contains("feature metadata.version " + LEVEL);
         workload.start(cluster.user("shop"));
         readers.start();
         writeEverything("before");
 
         roll(releases::upgrade);
-        cluster.run("configs set --topic shop-lines " + NEW_KEY + "=false");
+        cluster.run("configs set --topic shop-lines " + NEW_KEY + "=all");
         cluster.run("configs set --all-brokers log.remote.copy.lag.ms=1");
         assertThat(call(HttpRequest.newBuilder(http.resolve("/subjects/lines/versions"))
                 .POST(HttpRequest.BodyPublishers.ofString("{\"schema\":\"\\\"string\\\"\"}"))))
@@ -89,15 +94,19 @@ class UpgradeIT {
         writeEverything("back");
 
         roll(releases::upgrade);
-        assertThat(cluster.run("cluster status")).contains("features upgrade");
+        assertThat(cluster.run("cluster status").contains("features upgrade")).isEqualTo(hasLowerLevel);
         cluster.run("features upgrade");
-        requireRefusalOfEarlierRelease(List.of(1));
+        if (hasLowerLevel)
+            requireRefusalOfEarlierRelease(List.of(1));
         writeEverything("raised");
 
         readers.stop();
         workload.stop();
         List<String> contents = ClusterContents.of(cluster);
-        requireRefusalOfEarlierRelease(nodes.nodes());
+        if (hasLowerLevel)
+            requireRefusalOfEarlierRelease(nodes.nodes());
+        else
+            restartAllWithEachRelease();
         assertThat(ClusterContents.of(cluster)).containsExactlyElementsOf(contents)
                 .anyMatch(line -> line.contains(NEW_KEY));
         workload.start(cluster.user("shop"));
@@ -137,7 +146,10 @@ class UpgradeIT {
 
     private void checkMixedCluster(String status) throws Exception {
         assertThat(status).contains("different versions").doesNotContain("features upgrade");
-        assertThat(cluster.execute("features upgrade metadata.version=4").exitCode()).isNotZero();
+        if (hasLowerLevel)
+            assertThat(cluster.execute("features upgrade metadata.version=" + LEVEL).exitCode()).isNotZero();
+        assertThat(cluster.execute("configs set --topic shop-payments " + NEW_KEY + "=all").exitCode())
+                .isNotZero();
         boolean isPartial = releases.predatesConsole();
         String topic = cluster.run("topics describe shop-lines");
         assertThat(topic).contains("shop-lines-0", "shop-lines-1", "shop-lines-2");
@@ -174,6 +186,18 @@ class UpgradeIT {
         return nodes.nodes().stream()
                 .flatMap(node -> Command.entries(nodes.metadataLog(node).resolve("snapshots")).stream())
                 .filter(each -> each.getFileName().toString().startsWith("snapshot_")).toList();
+    }
+
+    /** Without a new level, {@code features upgrade} does not close the way back. */
+    private void restartAllWithEachRelease() throws Exception {
+        for (IntConsumer install : List.<IntConsumer>of(releases::downgrade, releases::upgrade)) {
+            for (int node : nodes.nodes()) {
+                nodes.process(node).terminate(Duration.ofSeconds(20));
+                install.accept(node);
+            }
+            nodes.startAll();
+            awaitHealthy();
+        }
     }
 
     /** Once one has exited, the others may lack the quorum that would refuse them, and are stopped. */

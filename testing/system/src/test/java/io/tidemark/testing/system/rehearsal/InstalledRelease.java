@@ -9,11 +9,9 @@ import java.util.Map;
 
 /** A distribution, and the environment of its nodes. */
 record InstalledRelease(String name, Path launcher, Map<String, String> nodeEnvironment) {
-    private static final String RELEASE_1_0_0 = "09756db1";
-
     static InstalledRelease previous() throws Exception {
         return new InstalledRelease("the previous release",
-                Releases.launcherOf(System.getProperty("upgrade.from", RELEASE_1_0_0)),
+                Releases.launcherOf(System.getProperty("upgrade.from", "")),
                 Map.of("TIDEMARK_OPTS", ShortLivedJvm.nodeOptions()));
     }
 

@@ -2,6 +2,7 @@ package io.tidemark.testing.system.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.Removal;
 import java.time.Duration;
@@ -44,7 +45,11 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 class RehearsalIT {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int BULK_MB = Integer.getInteger("bulk.mb", 200);
+    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int NEW_NODE = 4;
+
+    /** The changelog's advice for kafkajs, and for writers with acks 0 or 1. */
+    private static final String FAILOVER_DELAY = "leader.failover.delay.ms=7000";
 
     /** The libraries commit their offsets every five seconds, or more often. */
     private static final int FIRST_COMMITS_MS = 6_000;
@@ -78,14 +83,29 @@ class RehearsalIT {
 
     @Test
     @Order(1)
-    void mondayRollsForwardBackAndForwardAndRaisesTheLevel() throws Exception {
-        roll(stage.thisBuild(), "");
+    void mondayRollsForwardBackAndForward() throws Exception {
+        shell.run("backup create");
+        roll(stage.thisBuild(), "min.acks=all\n" + FAILOVER_DELAY);
+        shell.run("backup create"); // The manual asks for a point before the way back.
         roll(stage.previous(), "");
-        roll(stage.thisBuild(), stage.backupSettings());
+        roll(stage.thisBuild(), "");
+        shell.run("backup create");
+        shell.run("backup verify");
+        status.expectHealthyWithout("featureLevel", "versionsDiffer", "internalTopicReplicas", "weakAcks",
+                "backupFailing", "backupNewHistory");
 
-        status.expect("featureLevel", "The level of metadata.version is 3");
-        shell.run("features upgrade");
-        status.expectHealthyWithout("featureLevel", "versionsDiffer", "backupFailing");
+        // These defaults override the nodes' files, so that only the topics that need a setting have one.
+        shell.run("configs set --all-brokers min.acks=0 leader.failover.delay.ms=0");
+        status.expect("weakAcks", ApplicationLibrary.KAFKA_PYTHON.topic());
+        setForTopicsThatWait(FAILOVER_DELAY);
+        status.expectHealthyWithout("weakAcks");
+    }
+
+    private void setForTopicsThatWait(String setting) throws Exception {
+        for (ApplicationLibrary each : stage.programs().keySet()) {
+            if (each.waitsForStalledLeader())
+                shell.run("configs set --topic " + each.topic() + " " + setting);
+        }
     }
 
     private void roll(InstalledRelease release, String newSettings) throws Exception {
@@ -101,8 +121,6 @@ class RehearsalIT {
                 status.expect("versionsDiffer", "on node " + node);
         }
         applications.expectProgress();
-        // While a coordinator of 1.0.0 loads or moves, it answers this library with no offsets and no error.
-        applications.acceptStartsFromBeginning(ApplicationLibrary.KAFKA_PYTHON);
     }
 
     @Test
@@ -139,10 +157,7 @@ class RehearsalIT {
     @Order(3)
     void wednesdayStallsAVolume() throws Exception {
         int node = shuffledNodes().getFirst();
-        for (ApplicationLibrary each : stage.programs().keySet()) {
-            if (each.waitsForStalledLeader())
-                shell.run("configs set --topic " + each.topic() + " leader.failover.delay.ms=300000");
-        }
+        setForTopicsThatWait("leader.failover.delay.ms=300000");
         long lostBefore = applications.audit();
         site.freezeVolume(node);
         try {
@@ -191,7 +206,7 @@ class RehearsalIT {
     @Test
     @Order(6)
     void saturdayLosesTheDisksOfTwoControllers() throws Exception {
-        shell.run("backup create"); // Sunday's point builds on this one, across the recovery.
+        shell.run("backup create"); // The recovery ends this history, so Sunday has to choose one.
         int survivor = shuffledNodes().getFirst();
         List<Integer> lost = site.nodes().stream().filter(node -> node != survivor).toList();
         site.destroyDisks(lost);
@@ -219,7 +234,7 @@ class RehearsalIT {
     @Order(7)
     void sundayRestoresABackupIntoASecondCluster() throws Exception {
         Map<String, ShopTopic> beforePoint = ShopTopic.readAll(login, stage.topics());
-        shell.run("backup create");
+        String point = JSON.readTree(shell.run("backup create --json")).required("point").asText();
         shell.run("backup verify");
         status.expectHealthyWithout("backupFailing", "backupLate");
 
@@ -229,8 +244,8 @@ class RehearsalIT {
         new SiteSetup(secondShell).formCluster(List.of(5, 6, 7),
                 stage.backupSettings() + "backup.interval.ms=0");
         secondStatus.awaitHealthy();
-        secondShell.run("backup restore --dry-run");
-        secondShell.run("backup restore");
+        secondShell.run("backup restore --dry-run --point " + point);
+        secondShell.run("backup restore --point " + point);
         secondStatus.expectHealthyWithout("backupFailing");
 
         ShopLogin restoredLogin = login.at(second);
@@ -275,7 +290,7 @@ class RehearsalIT {
     private void startClusterAndLoad(boolean isPreviousRelease) throws Exception {
         SiteSetup setup = new SiteSetup(
                 isPreviousRelease ? new OperatorShell(site, stage.previous(), journal) : shell);
-        setup.formCluster(List.of(1, 2, 3), isPreviousRelease ? "" : stage.backupSettings());
+        setup.formCluster(List.of(1, 2, 3), stage.backupSettings());
         status.awaitHealthy();
         login = setup.provision(stage.topics());
         applications = new ShopApplications(login, journal);
@@ -283,8 +298,7 @@ class RehearsalIT {
         applications.start(stage.programs(), site.directory(), 0);
         applications.expectProgress();
         Pause.ms(FIRST_COMMITS_MS);
-        for (ApplicationLibrary each : stage.programs().keySet())
-            applications.acceptStartsFromBeginning(each);
+        applications.acceptStartsFromBeginning();
     }
 
     @AfterEach

@@ -59,12 +59,10 @@ final class ShopApplications implements AutoCloseable {
             restart(each);
     }
 
-    /** Accepts that a library's reader has begun partitions at their start so far. */
-    void acceptStartsFromBeginning(ApplicationLibrary library) throws IOException {
-        for (ShopApplication each : applications) {
-            if (each.library() == library)
-                knownStarts.put(library, each.history().startsFromBeginning());
-        }
+    /** Accepts that the readers have begun partitions at their start so far. */
+    void acceptStartsFromBeginning() throws IOException {
+        for (ShopApplication each : applications)
+            knownStarts.put(each.library(), each.history().startsFromBeginning());
     }
 
     /**

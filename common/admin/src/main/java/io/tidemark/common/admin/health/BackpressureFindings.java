@@ -29,6 +29,12 @@ final class BackpressureFindings {
             return status.getCause() == Cause.DISK && cluster.isStalledBroker(observed.leader());
         }
 
+        /** Nor is this. Such followers stay in the ISR while the controllers have no majority. */
+        boolean hasLostItsFollowers(BrokerStates brokers) {
+            return observed.isr().size() > 1
+                    && observed.isr().stream().allMatch(each -> each == observed.leader() || brokers.isDown(each));
+        }
+
         /** An older node names no cause. */
         boolean awaitsCatchUp() {
             return (status.getCause() == Cause.CATCH_UP || status.getCause() == Cause.CAUSE_UNSPECIFIED)
@@ -39,10 +45,11 @@ final class BackpressureFindings {
     private BackpressureFindings() {}
 
     /** The findings about the partitions that were read. */
-    static List<HealthFinding> of(ObservedCluster cluster) {
+    static List<HealthFinding> of(ObservedCluster cluster, BrokerStates brokers) {
         List<HealthFinding> findings = new ArrayList<>();
         for (ObservedNode node : cluster.nodes()) {
-            List<SlowedPartition> slowed = slowedOn(node, cluster);
+            List<SlowedPartition> slowed = slowedOn(node, cluster).stream()
+.filter(each -> !each.hasLostItsFollowers(brokers)).toList();
             List<SlowedPartition> outrun = slowed.stream().filter(each -> each.status().getIsOutrun())
                     .toList();
             if (!outrun.isEmpty())

@@ -79,7 +79,7 @@ public final class ClusterDiagnosis {
                 partitionFindings(partitions.stream().filter(each -> !isExplainedByBroker(each)).toList()));
         findings.addAll(QuorumFindings.withoutVotes(cluster));
         findings.addAll(AgreementFindings.of(cluster));
-        findings.addAll(BackpressureFindings.of(cluster));
+        findings.addAll(BackpressureFindings.of(cluster, brokers));
         findings.addAll(AcksFindings.of(cluster));
         findings.addAll(InternalTopicFindings.of(cluster));
         racks().ifPresent(racks -> findings.addAll(racks.findings()));
@@ -100,7 +100,7 @@ public final class ClusterDiagnosis {
         findings.addAll(RemoteStorageFindings.ofPartitions(cluster));
         findings.addAll(ScheduleFindings.ofPartitions(cluster));
         findings.addAll(DamageFindings.of(cluster));
-        findings.addAll(BackpressureFindings.of(cluster));
+        findings.addAll(BackpressureFindings.of(cluster, brokers));
         findings.addAll(AcksFindings.of(cluster));
         racks().ifPresent(racks -> findings.addAll(racks.partitionFindings()));
         return findings.size() <= MAX_FINDINGS ? findings : findings.subList(0, MAX_FINDINGS);

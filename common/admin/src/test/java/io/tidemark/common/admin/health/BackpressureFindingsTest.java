@@ -50,6 +50,17 @@ class BackpressureFindingsTest {
     }
 
     @Test
+    void writersAreNotBlamedIfAllFollowersAreDown() {
+        hold(1).setIsOutrun(true);
+        cluster.refusing(2);
+        assertThat(cluster.findings()).extracting(HealthFinding::code).contains("followersOutrun");
+
+        cluster.refusing(3);
+        assertThat(cluster.findings()).extracting(HealthFinding::code).contains("brokerDown")
+                .doesNotContain("followersOutrun", "writersHeldBack");
+    }
+
+    @Test
     void aWithheldWriterIsNotMentioned() {
         hold(0);
 

@@ -3,8 +3,10 @@ package io.tidemark.testing.system.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.testing.cluster.Command;
+import io.tidemark.testing.cluster.DirectoryTree;
 import io.tidemark.testing.cluster.NodeHosts;
 import io.tidemark.testing.system.migration.TopicContents.Row;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Starts this build on the files that earlier releases have written. An archive has a node's log directory, its remote
- * store, and a list of what that release served from them. {@code -Dregenerate=true} writes the missing archives, with a
+ * store, its backup, and a list of what that release served from them. {@code -Dregenerate=true} writes the missing archives, with a
  * build of their commit or with the distribution in {@code -Dupgrade.from}.
  */
 class StoredFormatsIT {
@@ -42,7 +44,7 @@ class StoredFormatsIT {
 
     @ParameterizedTest
     @CsvSource({"6143bf9, 1, stopped", "8c3dbce4, 2, stopped", "8c3dbce4, 2, killed", "09756db1, 3, stopped",
-        "09756db1, 3, killed"})
+        "09756db1, 3, killed", "3d0ece19, 4, stopped", "3d0ece19, 4, killed"})
     void theFilesOfAnEarlierReleaseOpenWhole(String commit, int level, String end) throws Exception {
         Path archive = ARCHIVES.resolve(commit + "-" + end + ".tar.gz");
         if (Boolean.getBoolean("regenerate") && !Files.exists(archive))
@@ -51,6 +53,9 @@ class StoredFormatsIT {
 
         try (ShopCluster cluster = ShopCluster.create(directory.toAbsolutePath(), 1, level > 1,
                 NodeHosts.LOOPBACK)) {
+            Optional<DeletionsAndBackup> backup = addBackup(cluster, level);
+            if (backup.isPresent())
+                backup.get().requireCopyOfMetadata();
             Optional<SchemasAndMirror> features = start(cluster, level);
             assertThat(contents(cluster, features)).contains("feature metadata.version " + level)
                     .containsExactlyElementsOf(Files.readAllLines(directory.resolve(CONTENTS)));
@@ -62,8 +67,36 @@ class StoredFormatsIT {
                     .extracting(Row::value).doesNotContain("left open");
             if (features.isPresent())
                 features.get().requireStateOfMirror();
+            if (backup.isPresent()) {
+                backup.get().requireStateOfTopics();
+                requireRestore(backup.get().continueBackup());
+            }
             assertThat(Files.readAllLines(cluster.nodes().output(1))).noneMatch(DAMAGE.asPredicate());
         }
+    }
+
+    /** Restores a point into a new cluster, which must then serve what the writer has served. */
+    private void requireRestore(String point) throws Exception {
+        try (ShopCluster restored = ShopCluster.create(directory.resolve("restored").toAbsolutePath(), 1, true,
+                NodeHosts.LOOPBACK)) {
+            DeletionsAndBackup.of(restored, directory);
+            Optional<SchemasAndMirror> features = start(restored, DeletionsAndBackup.LEVEL);
+            restored.run("backup restore --point " + point);
+            assertThat(inBackups(contents(restored, features)))
+                    .containsExactlyElementsOf(inBackups(Files.readAllLines(directory.resolve(CONTENTS))));
+        }
+    }
+
+    /** Leaves out what a point lacks. Restored topics have new ids, and groups get their protocol from their next members. */
+    private static List<String> inBackups(List<String> contents) {
+        return contents.stream().filter(line -> !line.matches("(cluster|token|transactional) .*"))
+                .map(line -> line.replaceFirst("^(topic \\S+) \\S+", "$1"))
+                .map(line -> line.replaceFirst("^offset (CONSUMER|STREAMS)", "offset CLASSIC")).sorted().toList();
+    }
+
+    private static Optional<DeletionsAndBackup> addBackup(ShopCluster cluster, int level) throws IOException {
+        return level < DeletionsAndBackup.LEVEL ? Optional.empty()
+                : Optional.of(DeletionsAndBackup.of(cluster, cluster.directory()));
     }
 
     private static Optional<SchemasAndMirror> start(ShopCluster cluster, int level) throws Exception {
@@ -94,9 +127,11 @@ class StoredFormatsIT {
     }
 
     private void write(Path archive, String release, int level, boolean isKilled) throws Exception {
-        Path home = directory.resolve("writer").toAbsolutePath();
+        // The file remote-storage.origin records this path, so it is not one in the checkout.
+        Path home = Files.createTempDirectory(Path.of("/tmp"), "writer");
         try (ShopCluster cluster = ShopCluster.create(home, 1, level > 1,
                 new Releases(release, WRITER_ADDRESS))) {
+            Optional<DeletionsAndBackup> backup = addBackup(cluster, level);
             Optional<SchemasAndMirror> features = start(cluster, level);
             cluster.provision();
             if (features.isPresent())
@@ -104,7 +139,13 @@ class StoredFormatsIT {
             if (!isKilled)
                 cluster.run("topics create wide --partitions 200"); // so that the stop writes .tidemark_closed_logs
             load(cluster);
+            if (backup.isPresent()) {
+                backup.get().createPoint();
+                backup.get().writeTopics();
+            }
             beginTransaction(cluster, "left open").close(Duration.ZERO);
+            if (backup.isPresent())
+                backup.get().createPoint();
             Files.write(home.resolve(CONTENTS), contents(cluster, features));
             if (isKilled)
                 cluster.nodes().process(1).kill();
@@ -112,7 +153,9 @@ class StoredFormatsIT {
                 assertThat(cluster.nodes().process(1).terminate()).isZero();
         }
         Command.in(home, "tar", "-czf", archive.toString(), "--exclude=.tidemark_ballast*", "data-1", "store",
-                CONTENTS).output();
+                CONTENTS).with(level < DeletionsAndBackup.LEVEL ? List.of() : List.of(DeletionsAndBackup.FOLDER))
+                .output();
+        DirectoryTree.delete(home);
     }
 
     private static void load(ShopCluster cluster) throws Exception {

@@ -32,7 +32,8 @@ final class BackpressureFindings {
         /** Nor is this. Such followers stay in the ISR while the controllers have no majority. */
         boolean hasLostItsFollowers(BrokerStates brokers) {
             return observed.isr().size() > 1
-                    && observed.isr().stream().allMatch(each -> each == observed.leader() || brokers.isDown(each));
+                    && observed.isr().stream()
+                            .allMatch(each -> each == observed.leader() || brokers.isDown(each));
         }
 
         /** An older node names no cause. */
@@ -49,7 +50,7 @@ final class BackpressureFindings {
         List<HealthFinding> findings = new ArrayList<>();
         for (ObservedNode node : cluster.nodes()) {
             List<SlowedPartition> slowed = slowedOn(node, cluster).stream()
-.filter(each -> !each.hasLostItsFollowers(brokers)).toList();
+                    .filter(each -> !each.hasLostItsFollowers(brokers)).toList();
             List<SlowedPartition> outrun = slowed.stream().filter(each -> each.status().getIsOutrun())
                     .toList();
             if (!outrun.isEmpty())

@@ -30,7 +30,8 @@ record DeletionsAndBackup(ShopCluster cluster) {
     private static final String DELETED = "shop-deleted";
     private static final String PROTECTED = "shop-protected";
     private static final String METADATA_COPY = ".tidemark_metadata";
-    private static final List<String> VALUES = IntStream.range(0, 5).mapToObj(each -> "value " + each).toList();
+    private static final List<String> VALUES = IntStream.range(0, 5).mapToObj(each -> "value " + each)
+            .toList();
 
     /** Nothing expires for a century, and only commands make points. */
     private static final String SETTINGS = """
@@ -55,7 +56,8 @@ record DeletionsAndBackup(ShopCluster cluster) {
 
     void writeTopics() throws Exception {
         cluster.run("topics create " + DELETED + " --partitions 1");
-        cluster.run("topics create " + PROTECTED + " --partitions 1 --config deletion.protection.enable=true");
+        cluster.run(
+                "topics create " + PROTECTED + " --partitions 1 --config deletion.protection.enable=true");
         produce(DELETED);
         produce(PROTECTED);
         cluster.run("topics delete " + DELETED + " --yes");
@@ -99,7 +101,8 @@ record DeletionsAndBackup(ShopCluster cluster) {
             String name = each.required("point").asText();
             cluster.run("backup verify --point " + name);
             if (!name.equals(names.getFirst()))
-                assertThat(each.required("uploadedBytes").asLong()).as("the upload of the incremental " + name)
+                assertThat(each.required("uploadedBytes").asLong())
+                        .as("the upload of the incremental " + name)
                         .isLessThan(each.required("bytes").asLong());
         }
         return names.get(1);

@@ -77,7 +77,8 @@ class StoredFormatsIT {
 
     /** Restores a point into a new cluster, which must then serve what the writer has served. */
     private void requireRestore(String point) throws Exception {
-        try (ShopCluster restored = ShopCluster.create(directory.resolve("restored").toAbsolutePath(), 1, true,
+        try (ShopCluster restored = ShopCluster.create(directory.resolve("restored").toAbsolutePath(), 1,
+                true,
                 NodeHosts.LOOPBACK)) {
             DeletionsAndBackup.of(restored, directory);
             Optional<SchemasAndMirror> features = start(restored, DeletionsAndBackup.LEVEL);
@@ -91,7 +92,8 @@ class StoredFormatsIT {
     private static List<String> inBackups(List<String> contents) {
         return contents.stream().filter(line -> !line.matches("(cluster|token|transactional) .*"))
                 .map(line -> line.replaceFirst("^(topic \\S+) \\S+", "$1"))
-                .map(line -> line.replaceFirst("^offset (CONSUMER|STREAMS)", "offset CLASSIC")).sorted().toList();
+                .map(line -> line.replaceFirst("^offset (CONSUMER|STREAMS)", "offset CLASSIC")).sorted()
+                .toList();
     }
 
     private static Optional<DeletionsAndBackup> addBackup(ShopCluster cluster, int level) throws IOException {
@@ -153,7 +155,8 @@ class StoredFormatsIT {
                 assertThat(cluster.nodes().process(1).terminate()).isZero();
         }
         Command.in(home, "tar", "-czf", archive.toString(), "--exclude=.tidemark_ballast*", "data-1", "store",
-                CONTENTS).with(level < DeletionsAndBackup.LEVEL ? List.of() : List.of(DeletionsAndBackup.FOLDER))
+                CONTENTS)
+                .with(level < DeletionsAndBackup.LEVEL ? List.of() : List.of(DeletionsAndBackup.FOLDER))
                 .output();
         DirectoryTree.delete(home);
     }

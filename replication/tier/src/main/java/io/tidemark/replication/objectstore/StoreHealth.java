@@ -1,9 +1,9 @@
 package io.tidemark.replication.objectstore;
 
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.system.IoReason;
 import io.tidemark.replication.record.DamagedLogException;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -96,8 +96,7 @@ public final class StoreHealth {
 
     /** Returns the text of a failure for operators. */
     public static String describe(IOException failure) {
-        boolean isOnlyAName = failure.getMessage() == null || failure instanceof FileSystemException;
-        return isOnlyAName ? failure.toString() : String.valueOf(failure.getMessage());
+        return IoReason.of(failure);
     }
 
     /** Records a failure, unless the store is not its cause: an object may be deleted while somebody is reading it. */

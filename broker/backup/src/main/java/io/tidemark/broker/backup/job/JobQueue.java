@@ -5,8 +5,8 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.BackupRequest;
 import io.tidemark.common.status.BackupResponse;
 import io.tidemark.common.status.JobProgress;
+import io.tidemark.common.system.IoReason;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -134,9 +134,7 @@ public final class JobQueue {
 
     /** The stores' messages name the keys of tiered storage, whose suffixes those of backups share. */
     public static String describe(Exception cause) {
-        String message = cause instanceof FileSystemException || cause.getMessage() == null ? cause.toString()
-                : cause.getMessage();
-        return message.replace("remote.log.storage.", "backup.");
+        return IoReason.of(cause).replace("remote.log.storage.", "backup.");
     }
 
     /** Returns the progress of the job that runs. */

@@ -6,6 +6,7 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.BackupRequest;
 import io.tidemark.common.status.BackupResponse;
 import io.tidemark.sim.SimulatedScheduler;
+import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,12 @@ class JobQueueTest {
         tasks.getFirst().run();
 
         assertThat(send(1, true).getError()).contains("cancelled");
+    }
+
+    @Test
+    void aRefusedFileIsDescribedWithTheNodesUser() {
+        assertThat(JobQueue.failure(new AccessDeniedException("/backup/data")).getError())
+                .isEqualTo("/backup/data: permission denied for the user " + System.getProperty("user.name"));
     }
 
     @Test

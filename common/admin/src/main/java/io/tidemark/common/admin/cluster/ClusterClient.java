@@ -23,6 +23,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
@@ -153,6 +154,8 @@ public final class ClusterClient implements AutoCloseable {
     public Producer<byte[], byte[]> producer(Map<String, Object> fixed, Map<String, Object> defaults)
             throws CommandException {
         requested.noteClient(AclOperation.WRITE);
+        if (fixed.get(ProducerConfig.TRANSACTIONAL_ID_CONFIG) instanceof String id)
+            requested.noteTransactionalId(id);
         try {
             return transport.producer(ClientTimeouts.forProducer(defaults, settings(fixed, Map.of())));
         } catch (KafkaException e) {

@@ -33,6 +33,7 @@ final class RequestedRight {
     /** What the command's producer or consumer does; their errors have the names of topics and groups. */
     private volatile @Nullable AclOperation ofClient;
     private volatile Supplier<? extends Collection<String>> names = List::of;
+    private volatile Set<String> transactionalIds = Set.of();
 
     /**
      * Notes the right that the next request needs.
@@ -50,13 +51,18 @@ final class RequestedRight {
         note(needed, List::of);
     }
 
+    /** Notes the transactional id of a new producer, which its errors do not name. */
+    void noteTransactionalId(String id) {
+        transactionalIds = Set.of(id);
+    }
+
     /** Returns the sentence that names the missing right, such as "User:ann may not Write topic orders". */
     String missing(AuthorizationException refused, String principal) {
         String message = String.valueOf(refused.getMessage());
         if (message.contains(NAMED_BY_SERVER))
             return message;
         ResourceType type = type(refused);
-        Set<String> ofError = names(refused);
+        Set<String> ofError = type == ResourceType.TRANSACTIONAL_ID ? transactionalIds : names(refused);
         Set<String> resources = type == ResourceType.CLUSTER ? Set.of(Resource.CLUSTER_NAME)
                 : ofError.isEmpty() ? new TreeSet<>(names.get()) : ofError;
         AclOperation needed = ofError.isEmpty() || ofClient == null ? operation : ofClient;

@@ -9,6 +9,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.junit.jupiter.api.Test;
 
 /** Tests the sentences for users who lack a right. */
@@ -47,6 +48,14 @@ class RequestedRightTest {
         requested.noteClient(AclOperation.READ);
         assertThat(requested.missing(GroupAuthorizationException.forGroupId("billing"), ANN))
                 .isEqualTo("User:ann may not Read group billing");
+    }
+
+    @Test
+    void aProducersTransactionalIdIsNamed() {
+        requested.noteClient(AclOperation.WRITE);
+        requested.noteTransactionalId("billing");
+        assertThat(requested.missing(new TransactionalIdAuthorizationException("Authorization failed."), ANN))
+                .isEqualTo("User:ann may not Write transactional id billing");
     }
 
     @Test

@@ -20,10 +20,14 @@ final class ResumeSchedulesCommand extends ConnectingCommand {
     @Option(names = "--dry-run", description = "Only count the schedules that were already delivered.")
     private boolean isDryRun;
 
+    @Option(names = "--accept-unchecked-targets", description = "Resume even if a target does not exist or is a read-only copy. It may then get schedules twice.")
+    private boolean acceptsUncheckedTargets;
+
     @Override
     public Integer call() throws CommandException {
         try (ClusterClient cluster = options.connectForChange()) {
-            long repeated = ScheduleClient.open(cluster, topic, SystemClock.INSTANCE).resume(isDryRun);
+            long repeated = ScheduleClient.open(cluster, topic, SystemClock.INSTANCE).resume(isDryRun,
+                    acceptsUncheckedTargets);
             out().println((isDryRun ? "This would resume" : "Resumed") + " the schedules of " + topic
                     + (repeated == 0 ? ""
                             : ", except " + ConsoleText.number(repeated) + " that the targets already have"));

@@ -47,12 +47,19 @@ final class RepeatedSchedules {
         Producer<byte[], byte[]> get() throws CommandException;
     }
 
+    /** Fails if one of these targets may get deliveries that it does not have yet. */
+    @FunctionalInterface
+    interface TargetCheck {
+        void require(Set<String> targets) throws CommandException;
+    }
+
     /** @param second its timestamp, as a delivery states it */
     private record DueSchedule(int partition, long offset, long second, long dueMs, String target) {}
 
     private final String topic;
     private final RangeReader committed;
     private final RangeReader uncommitted;
+    private final TargetCheck targetCheck;
     private final @Nullable TombstoneProducer tombstones;
     private final int maxBytes;
     /** The due schedules of the current part of the ids, as of {@link #readOffsets}. */
@@ -61,11 +68,12 @@ final class RepeatedSchedules {
     private long dueBytes;
 
     /** @param tombstones null if the schedules are only counted */
-    RepeatedSchedules(String topic, RangeReader committed, RangeReader uncommitted,
+    RepeatedSchedules(String topic, RangeReader committed, RangeReader uncommitted, TargetCheck targetCheck,
             @Nullable TombstoneProducer tombstones, int maxBytes) {
         this.topic = topic;
         this.committed = committed;
         this.uncommitted = uncommitted;
+        this.targetCheck = targetCheck;
         this.tombstones = tombstones;
         this.maxBytes = maxBytes;
     }
@@ -132,6 +140,8 @@ final class RepeatedSchedules {
     private List<ByteBuffer> findDelivered() throws CommandException {
         Map<String, Long> firstDueMs = new HashMap<>();
         due.values().forEach(each -> firstDueMs.merge(each.target(), each.dueMs(), Math::min));
+        if (!firstDueMs.isEmpty())
+            targetCheck.require(firstDueMs.keySet());
         Map<TopicPartition, Long> times = new HashMap<>();
         firstDueMs.forEach((target, ms) -> partitionsOf(target)
                 .forEach(each -> times.put(each, Math.max(0, ms - MAX_LEADER_CLOCK_LAG_MS))));

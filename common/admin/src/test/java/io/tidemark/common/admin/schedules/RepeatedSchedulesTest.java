@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.sim.SimulatedClock;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.IsolationLevel;
@@ -23,6 +25,7 @@ class RepeatedSchedulesTest {
 
     private final MemoryLogs logs = new MemoryLogs();
     private final Producer<byte[], byte[]> producer = logs.producer();
+    private final Set<String> checkedTargets = new HashSet<>();
 
     private ConsumerRecord<byte[], byte[]> schedule(String id) {
         return logs.append("timers", WRITTEN_MS, id, "value",
@@ -44,7 +47,7 @@ class RepeatedSchedulesTest {
         return new RepeatedSchedules("timers",
                 new RangeReader(logs.consumer(IsolationLevel.READ_COMMITTED), logs.clock, 1_000),
                 new RangeReader(logs.consumer(IsolationLevel.READ_UNCOMMITTED), logs.clock, 1_000),
-                tombstones, maxBytes).end();
+                checkedTargets::addAll, tombstones, maxBytes).end();
     }
 
     private long end() throws CommandException {
@@ -70,6 +73,7 @@ class RepeatedSchedulesTest {
 
         assertThat(end(null, RepeatedSchedules.MAX_BYTES)).isEqualTo(2);
         assertThat(logs.liveKeys("timers")).hasSize(9);
+        assertThat(checkedTargets).containsOnly("mail", "gone");
         assertThat(end()).isEqualTo(2);
         assertThat(logs.liveKeys("timers")).containsExactlyInAnyOrder("waiting", "aborted", "replaced",
                 "of another topic",

@@ -131,8 +131,10 @@ class ScheduleRecoveryIT {
             copy.delivered(3);
             east.process(1).kill();
 
-            copy.run(0, "mirror failover ahead --yes");
             String notes = copy.run(0, "mirror failover behind --yes");
+            assertThat(copy.run(1, "schedules resume " + copy.schedules()))
+                    .contains("Nothing was resumed", "read-only copy: " + copy.target());
+            copy.run(0, "mirror failover ahead --yes");
             Pause.ms(WATCH_MS);
             assertThat(copy.delivered(3)).map(ConsumerRecord::value).containsExactlyInAnyOrder("a", "b", "c");
             assertThat(notes).contains("schedules resume " + copy.schedules());
@@ -156,6 +158,13 @@ class ScheduleRecoveryIT {
             user.run(0, "topics delete " + user.schedules() + " --yes");
             user.run(0, "backup restore --topic " + user.schedules());
             user.awaitPending(3);
+            user.run(0, "topics delete " + user.target() + " --yes");
+            assertThat(user.run(1, "schedules resume " + user.schedules()))
+                    .contains("Nothing was resumed", "does not exist: " + user.target());
+            assertThat(
+                    user.run(0, "schedules resume --dry-run --accept-unchecked-targets " + user.schedules()))
+                    .contains("would resume").doesNotContain("except");
+            user.run(0, "topics undelete " + user.target());
             assertThat(resume(user)).contains("except 2");
             user.assertDelivered(1, "done", "a", "b");
         }

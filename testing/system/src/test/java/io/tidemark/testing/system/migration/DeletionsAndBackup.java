@@ -39,13 +39,12 @@ record DeletionsAndBackup(ShopCluster cluster) {
             backup.passphrase=the passphrase of a test
             backup.interval.ms=0
             backup.retention.ms=-1
-            backup.url=%s
-            """;
+            backup.url=""";
 
     /** Gives the node the backup below a directory, so it must not have started yet. */
     static DeletionsAndBackup of(ShopCluster cluster, Path directory) throws IOException {
         Files.writeString(configFile(cluster),
-                SETTINGS.formatted(Files.createDirectories(directory.resolve(FOLDER)).toUri()),
+                SETTINGS + Files.createDirectories(directory.resolve(FOLDER)).toUri() + "\n",
                 StandardOpenOption.APPEND);
         return new DeletionsAndBackup(cluster);
     }

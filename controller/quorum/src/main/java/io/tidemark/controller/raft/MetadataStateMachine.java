@@ -243,6 +243,9 @@ final class MetadataStateMachine extends StateMachineAdapter {
                     + "; remove this voter from the quorum, and add it again with an empty directory.");
             return false;
         }
+        // JRaft closes the reader of the start, but not that of a leader's snapshot, which would stay on disk.
+        if (isRunning)
+            reader.shutdown();
         Optional<String> unsupported = missingLevel(image);
         if (unsupported.isPresent()) {
             refuse(unsupported.get());

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -384,6 +385,11 @@ class RaftQuorumTest {
         requireEqualImages();
         assertThat(member.controller.snapshots.get()).isPositive();
         assertThat(member.controller.entries.get()).isLessThan(400);
+
+        List<Path> installed = images(behind);
+        for (int i = 400; i < 600; i++) commit("key-" + i);
+        Await.until("a newer snapshot has replaced the installed one",
+                () -> hasSnapshot(behind) && Collections.disjoint(installed, images(behind)));
     }
 
     private boolean hasSnapshot(int id) {

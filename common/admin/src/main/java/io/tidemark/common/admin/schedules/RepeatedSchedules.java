@@ -47,12 +47,6 @@ final class RepeatedSchedules {
         Producer<byte[], byte[]> get() throws CommandException;
     }
 
-    /** Fails if one of these targets may get deliveries that it does not have yet. */
-    @FunctionalInterface
-    interface TargetCheck {
-        void require(Set<String> targets) throws CommandException;
-    }
-
     /** @param second its timestamp, as a delivery states it */
     private record DueSchedule(int partition, long offset, long second, long dueMs, String target) {}
 

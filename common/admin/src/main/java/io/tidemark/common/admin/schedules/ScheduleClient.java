@@ -93,14 +93,13 @@ public final class ScheduleClient {
     /**
      * Lifts the pause, which also needs the rights to alter the topic's configs and to read the targets.
      *
-     * @param acceptsUncheckedTargets whether to go on if a target is missing or a mirror's copy
      * @return how many of the pending schedules their targets already had
      */
-    public long resume(boolean isDryRun, boolean acceptsUncheckedTargets) throws CommandException {
+    public long resume(boolean isDryRun, TargetCheck targetCheck) throws CommandException {
         ScheduleOverview overview = earliest(0);
         if (!overview.unanswered().isEmpty())
             throw new CommandException("Nothing was resumed. " + overview.warnings().getFirst());
-        return new ScheduleResumption(cluster, clock, topic.name(), acceptsUncheckedTargets)
+        return new ScheduleResumption(cluster, clock, topic.name(), targetCheck)
                 .run(overview.schedulers().stream().anyMatch(SchedulerStatus::getPaused), isDryRun);
     }
 

@@ -2,14 +2,9 @@ package io.tidemark.common.admin.schedules;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
-import io.tidemark.common.admin.mirror.MirrorClient;
 import io.tidemark.common.port.Clock;
-import io.tidemark.common.text.Printable;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -25,20 +20,19 @@ import org.jspecify.annotations.Nullable;
 final class ScheduleResumption {
     /** Longer than a failover, and than the default timeout of a transaction. */
     private static final int READ_PATIENCE_MS = 75_000;
-    private static final int MAX_NAME_CHARS = 249;
     private static final String TRANSACTIONAL_ID_PREFIX = "tidemark-resume-";
 
     private final ClusterClient cluster;
     private final Clock clock;
     private final String topic;
-    private final boolean acceptsUncheckedTargets;
+    private final TargetCheck targetCheck;
     private @Nullable Producer<byte[], byte[]> producer;
 
-    ScheduleResumption(ClusterClient cluster, Clock clock, String topic, boolean acceptsUncheckedTargets) {
+    ScheduleResumption(ClusterClient cluster, Clock clock, String topic, TargetCheck targetCheck) {
         this.cluster = cluster;
         this.clock = clock;
         this.topic = topic;
-        this.acceptsUncheckedTargets = acceptsUncheckedTargets;
+        this.targetCheck = targetCheck;
     }
 
     /** Returns how many of the pending schedules their targets already had. */
@@ -53,8 +47,8 @@ final class ScheduleResumption {
         try (Consumer<byte[], byte[]> committed = consumer(IsolationLevel.READ_COMMITTED);
                 Consumer<byte[], byte[]> uncommitted = consumer(IsolationLevel.READ_UNCOMMITTED)) {
             return new RepeatedSchedules(topic, new RangeReader(committed, clock, READ_PATIENCE_MS),
-                    new RangeReader(uncommitted, clock, READ_PATIENCE_MS),
-                    targets -> requireComplete(targets, uncommitted), isDryRun ? null : this::producer,
+                    new RangeReader(uncommitted, clock, READ_PATIENCE_MS), targetCheck,
+                    isDryRun ? null : this::producer,
                     RepeatedSchedules.MAX_BYTES).end();
         } catch (KafkaException e) {
             throw cluster.failure(e);
@@ -62,27 +56,6 @@ final class ScheduleResumption {
             if (producer != null)
                 producer.close();
         }
-    }
-
-    /** An undelete, a restore or a mirror may still bring deliveries that the search would miss. */
-    private void requireComplete(Set<String> targets, Consumer<byte[], byte[]> consumer)
-            throws CommandException {
-        if (acceptsUncheckedTargets)
-            return;
-        refuseAny(targets.stream().filter(each -> consumer.partitionsFor(each).isEmpty()), "does not exist",
-                "Undelete or restore it first");
-        refuseAny(MirrorClient.of(cluster).list("").stream().flatMap(each -> each.readOnlyNames().stream())
-                .filter(targets::contains), "is still a read-only copy", "Promote it or fail it over first");
-    }
-
-    private static void refuseAny(Stream<String> targets, String state, String remedy)
-            throws CommandException {
-        Optional<String> first = targets.findFirst();
-        if (first.isPresent())
-            throw new CommandException(
-                    ("Nothing was resumed. A target %s: %s. %s, or add --accept-unchecked-targets,"
-                            + " with which it may get schedules twice")
-                            .formatted(state, Printable.of(first.get(), MAX_NAME_CHARS), remedy));
     }
 
     private Consumer<byte[], byte[]> consumer(IsolationLevel isolation) throws CommandException {

@@ -145,7 +145,10 @@ public abstract class ScheduleCases {
         user.await("explain topic " + user.schedules(), "schedules resume");
 
         user.run(0, "topics delete " + user.target() + " --yes");
-        user.run(0, ScheduleTopics.resumeCommand(user.schedules()).replace("tidemark ", ""));
+        String resume = ScheduleTopics.resumeCommand(user.schedules()).replace("tidemark ", "");
+        assertThat(user.run(1, resume)).contains("does not exist: " + user.target());
+        assertThat(user.run(0, resume + " --accept-unchecked-targets --json"))
+                .contains("\"alreadyDelivered\":0");
         other.assertDelivered(3, "d", "e", "f");
         user.await("schedules list " + user.schedules(), "does not exist", "3 of them held");
         user.await("cluster status", "3 schedules of " + user.schedules(), user.target() + " does not exist");

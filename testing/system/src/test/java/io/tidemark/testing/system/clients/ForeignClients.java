@@ -56,14 +56,24 @@ final class ForeignClients {
         installations = new ClientInstallations(this.folder);
     }
 
+    /** Returns the clients of the distribution that the build has made. */
+    static ForeignClients ofBuild() throws IOException {
+        Path distribution = Path.of(System.getProperty("tidemark.home", ""));
+        return new ForeignClients(distribution,
+                Path.of(System.getProperty("tidemark.root", "../.."), "testing/system/src/test/clients"),
+                Files.createDirectories(distribution.resolveSibling("clients")));
+    }
+
+    Command kcat() throws IOException, InterruptedException, NotInstalled {
+        return Command.in(debian().root(), debian().program("kcat")).withEnvironment(debian().environment());
+    }
+
     ForeignClient get(Library library) throws IOException, InterruptedException, NotInstalled {
         return switch (library) {
             case KAFKA_CLIENTS_4_4 -> new ClientProgram(kafkaProgram(OUR_RELEASE, KafkaClientMain.class));
             case KAFKA_CLIENTS_3_9 -> new ClientProgram(kafkaProgram("3.9", KafkaClientMain.class));
             case KAFKA_CLIENTS_2_8 -> new ClientProgram(kafkaProgram("2.8", KafkaClientMain.class));
-            case KCAT -> new Kcat(
-                    Command.in(debian().root(), debian().program("kcat")).withEnvironment(
-                            debian().environment()));
+            case KCAT -> new Kcat(kcat());
             case KAFKAJS -> new ClientProgram(Command.in(npm(), "node", "kafkajs-client.mjs"));
             case PLATFORMATIC -> new ClientProgram(Command.in(npm(), "node", "platformatic-client.mjs"));
             case PYTHON_KAFKA -> python("kafka_python_client.py");

@@ -8,7 +8,6 @@ import io.tidemark.testing.cluster.InProcessCommand;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.cluster.install.NotInstalled;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,6 @@ import org.opentest4j.TestAbortedException;
  * kcat on the other side. Skipped where they cannot be installed.
  */
 class HttpClientsIT {
-    private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../.."));
     private static final Path DISTRIBUTION = Path.of(System.getProperty("tidemark.home", ""));
     private static final int NODES = 3;
 
@@ -29,12 +27,9 @@ class HttpClientsIT {
 
     @Test
     void eachClientWorksWhicheverNodeGetsItsRequest() throws Exception {
-        ForeignClients clients = new ForeignClients(DISTRIBUTION,
-                ROOT.resolve("testing/system/src/test/clients"),
-                Files.createDirectories(DISTRIBUTION.resolveSibling("clients")));
+        ForeignClients clients = ForeignClients.ofBuild();
         try {
-            exchange(clients.httpClients(), Command.in(directory, clients.debian().program("kcat"))
-                    .withEnvironment(clients.debian().environment()));
+            exchange(clients.httpClients(), clients.kcat());
         } catch (NotInstalled reason) {
             throw new TestAbortedException(reason.getMessage());
         }

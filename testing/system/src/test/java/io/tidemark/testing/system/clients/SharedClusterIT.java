@@ -1,8 +1,10 @@
 package io.tidemark.testing.system.clients;
 
 import io.tidemark.testing.cluster.ChosenServers;
+import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.TidemarkCluster;
+import io.tidemark.testing.cluster.install.NotInstalled;
 import io.tidemark.testing.system.cluster.LogLevelCases;
 import io.tidemark.testing.system.groups.ExplainedGroupCases;
 import io.tidemark.testing.system.groups.OrderedQueueCases;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Runs the tests that break nothing on one cluster of three nodes. Each class of cases takes the cluster as a
@@ -75,7 +78,16 @@ class SharedClusterIT {
 
     @Nested
     @DisabledIfSystemProperty(named = "servers", matches = "kafka")
-    class OfSchedules extends ScheduleCases {}
+    class OfSchedules extends ScheduleCases {
+        @Override
+        protected Command kcat() throws Exception {
+            try {
+                return ForeignClients.ofBuild().kcat();
+            } catch (NotInstalled reason) {
+                throw new TestAbortedException(reason.getMessage());
+            }
+        }
+    }
 
     @Nested
     class OfVerify extends VerifyCases {}

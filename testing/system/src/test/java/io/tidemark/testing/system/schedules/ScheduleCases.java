@@ -3,7 +3,6 @@ package io.tidemark.testing.system.schedules;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.common.admin.schedules.ScheduleTopics;
 import io.tidemark.testing.cluster.Command;
@@ -33,6 +32,9 @@ public abstract class ScheduleCases {
         cluster = shared;
     }
 
+    /** Returns the command for kcat, or skips the test if that cannot be installed. */
+    protected abstract Command kcat() throws Exception;
+
     @Test
     void aProducerSchedulesReplacesAndCancels() throws Exception {
         SchedulingUser user = SchedulingUser.create(cluster, "scheduled-java");
@@ -51,9 +53,8 @@ public abstract class ScheduleCases {
 
     @Test
     void kcatSchedulesAndCancels() throws Exception {
-        assumeTrue(Command.isThere("kcat"), "needs kcat");
         SchedulingUser user = SchedulingUser.create(cluster, "scheduled-kcat");
-        Command kcat = Command.in(home, "kcat", "-P", "-b", cluster.bootstrapServers(), "-t",
+        Command kcat = kcat().with("-P", "-b", cluster.bootstrapServers(), "-t",
                 user.schedules(), "-K", ":", "-Z", "-X", "partitioner=murmur2_random");
         Command toTarget = kcat.with("-H", "scheduler-target-topic=" + user.target());
 

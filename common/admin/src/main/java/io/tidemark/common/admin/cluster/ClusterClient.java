@@ -134,6 +134,11 @@ public final class ClusterClient implements AutoCloseable {
         return admin;
     }
 
+    /** Connects the admin client to a broker that responds, so that it does not try one that hangs. */
+    public void prefer(Node broker) {
+        ResponsiveServer.connect(admin, broker);
+    }
+
     /** Whether the client is connected to controllers instead of brokers. */
     public boolean usesControllers() {
         return !settings.containsKey(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG);

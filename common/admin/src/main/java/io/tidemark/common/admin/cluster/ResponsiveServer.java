@@ -27,7 +27,7 @@ final class ResponsiveServer {
     private ResponsiveServer() {}
 
     /**
-     * Asks the servers at once, and returns the first that is ready, with its broker's id, or else any that has responded.
+     * Asks the servers at once, and returns the first that is ready, or else any that has responded, with its broker's id.
      *
      * @param ask blocks for a limited time
      */
@@ -45,10 +45,9 @@ final class ResponsiveServer {
                 Node server = Objects.requireNonNull(pending.remove(result));
                 if (result.state() == Future.State.SUCCESS
                         && result.resultNow() instanceof NodeStatusResult.Answered answered) {
+                    chosen = new Node(answered.status().getNodeId(), server.host(), server.port());
                     if (answered.status().getReady())
-                        return Optional
-                                .of(new Node(answered.status().getNodeId(), server.host(), server.port()));
-                    chosen = server;
+                        break;
                 }
             }
             return Optional.ofNullable(chosen);

@@ -5,6 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The controllers, as far as they could be observed. */
 public sealed interface ObservedQuorum {
+    /** Whether the active controller, if there is one, has failed to answer. */
+    default boolean isSilent() {
+        return this instanceof Lost || (this instanceof Unknown unknown && unknown.isTrouble());
+    }
+
     /** The active controller described the quorum. */
     record Led(int leaderId, List<Member> voters, List<Member> observers) implements ObservedQuorum {
         public Led {

@@ -42,7 +42,7 @@ class ResponsiveServerTest {
     @Test
     void withoutAReadyServerAnyThatRespondsIsChosen() throws InterruptedException {
         assertThat(ResponsiveServer.among(SERVERS, each -> each.id() == 1 ? answered(each, false) : SILENT))
-                .contains(SERVERS.get(1));
+                .contains(new Node(11, "localhost", 1));
     }
 
     @Test

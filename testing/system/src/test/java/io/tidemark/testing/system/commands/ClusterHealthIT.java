@@ -26,6 +26,9 @@ class ClusterHealthIT {
     /** Kafka's admin client gives up after this time, and the commands must not need to wait for that. */
     private static final long ADMIN_TIMEOUT_MS = 15_000;
 
+    /** The admin client chooses brokers at random, so a command is repeated this often. */
+    private static final int RANDOM_CHOICES = 6;
+
     /** A busy machine does not look like a failure, and the loss of the controllers is still noticed soon. */
     private static final String SETTINGS = """
             controller.quorum.election.timeout.ms=3000
@@ -82,7 +85,30 @@ class ClusterHealthIT {
             assertThat(lost.exitCode()).isEqualTo(1);
             assertThat(lost.out()).contains("No majority of the controllers has answered for ",
                     "Nodes 2 and 3 do not answer (the controllers are 1, 2 and 3).");
+            assertThat(lost.out()).as("what only a controller knows is not waited for")
+                    .contains(
+                            "Which partitions are being reassigned is unknown: no active controller answers.");
             assertThat(List.of(old, lost)).allMatch(each -> each.elapsedMs() < ADMIN_TIMEOUT_MS);
+        }
+    }
+
+    /** Without a majority, nobody fences the nodes that hang, so they stay among the admin client's choices. */
+    @Test
+    void theStatusComesFromTheLastNodeWhileTheOthersHang() throws Exception {
+        try (TidemarkCluster cluster = TidemarkCluster.create(home, LAUNCHER, 3, "")) {
+            cluster.startAll();
+            InProcessCommand.run(cluster, "topics", "create", "orders", "--partitions", "2");
+            InProcessCommand.await(cluster, Command.Ended::isGood, "cluster", "status");
+
+            cluster.process(2).hang();
+            cluster.process(3).hang();
+            InProcessCommand.await(cluster, status -> status.out().contains("Controllers: no majority"),
+                    "cluster", "status");
+            for (int i = 0; i < RANDOM_CHOICES; i++) {
+                Command.Ended status = InProcessCommand.execute(cluster, "cluster", "status");
+                assertThat(status.out()).as("%s", status).contains("Controllers: no majority",
+                        "Partitions:  2, ");
+            }
         }
     }
 

@@ -39,13 +39,19 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.ApiException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the state of a cluster: nodes, controllers, disks, and all or some partitions. */
+/**
+ * Reads the state of a cluster: nodes, controllers, disks, and all or some partitions. It sends one request at a time,
+ * since Kafka's admin client turns to any other broker while its connection is busy, also to one that hangs.
+ */
 public final class ClusterReader {
     /** The timeout of requests that any node that is up can answer. */
     static final int RESPONSE_TIMEOUT_MS = 10_000;
 
     /** The timeout of requests that need the active controller, which may be gone. */
     static final int CONTROLLER_TIMEOUT_MS = 4_000;
+
+    /** Disks are a minor part of the status, so a broker that hangs since its status was read delays it only shortly. */
+    private static final int DIRECTORIES_TIMEOUT_MS = 5_000;
 
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
 
@@ -73,25 +79,28 @@ public final class ClusterReader {
                 new DescribeClusterOptions().includeFencedBrokers(true).timeoutMs(RESPONSE_TIMEOUT_MS));
         // A bootstrap server that hangs must not use up the timeouts of the other requests.
         Collection<Node> nodes = clusterClient.await(cluster.nodes());
-        KafkaFuture<QuorumInfo> quorum = admin.describeMetadataQuorum(
-                new DescribeMetadataQuorumOptions().timeoutMs(CONTROLLER_TIMEOUT_MS)).quorumInfo();
-        KafkaFuture<FeatureMetadata> features = admin
-                .describeFeatures(new DescribeFeaturesOptions().timeoutMs(RESPONSE_TIMEOUT_MS))
-                .featureMetadata();
         Map<Node, NodeStatusResult> statuses = clusterClient.nodeStatusClient().ask(nodes, request(topics),
                 STATUS_TIMEOUT);
         // The admin client has no address of a fenced broker, and would wait for one.
-        DirectoryReader directories = new DirectoryReader(admin, nodes.stream()
-                .filter(node -> !node.isFenced() && !(statuses.get(node) instanceof NotAnswered))
-                .map(Node::id)
-                .toList());
+        List<Node> responsive = nodes.stream()
+                .filter(node -> !node.isFenced() && !(statuses.get(node) instanceof NotAnswered)).toList();
+        ObservedQuorum quorum = new QuorumReader(statuses.values()).read(this::describeQuorum);
+        // A request that times out closes its connection.
+        if (quorum.isSilent() && !responsive.isEmpty())
+            clusterClient.prefer(responsive.getFirst());
         TopicReader topicReader = new TopicReader(clusterClient, unread);
-        List<ObservedPartition> partitions = topicReader.partitions(topics);
+        List<ObservedPartition> partitions = topicReader.partitions(topics, quorum);
         Map<String, Integer> minInsyncReplicas = topicReader.minInsyncReplicas(partitions);
-        ObservedQuorum observedQuorum = new QuorumReader(statuses.values()).read(quorum);
+        List<ObservedFeature> features = features();
         return new ObservedCluster(clusterClient.await(cluster.clusterId()),
-                nodes(statuses, directories.await()),
-                observedQuorum, partitions, minInsyncReplicas, features(features), unread);
+                nodes(statuses, directories(responsive)), quorum, partitions, minInsyncReplicas, features,
+                unread);
+    }
+
+    private KafkaFuture<QuorumInfo> describeQuorum() {
+        return admin
+                .describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(CONTROLLER_TIMEOUT_MS))
+                .quorumInfo();
     }
 
     private static NodeStatusRequest request(@Nullable Collection<String> topics) {
@@ -114,9 +123,11 @@ public final class ClusterReader {
                 .sorted(Comparator.comparingInt(ObservedNode::id)).toList();
     }
 
-    private List<ObservedFeature> features(KafkaFuture<FeatureMetadata> future) {
+    private List<ObservedFeature> features() {
         try {
-            FeatureMetadata metadata = clusterClient.await(future);
+            FeatureMetadata metadata = clusterClient.await(admin
+                    .describeFeatures(new DescribeFeaturesOptions().timeoutMs(RESPONSE_TIMEOUT_MS))
+                    .featureMetadata());
             List<ObservedFeature> features = new ArrayList<>();
             metadata.finalizedFeatures().forEach((name, level) -> {
                 var supported = metadata.supportedFeatures().get(name);
@@ -131,6 +142,28 @@ public final class ClusterReader {
         }
     }
 
+    /** The log directories by broker; a broker that does not respond, or does not permit it, is absent. */
+    private Map<Integer, List<ObservedDirectory>> directories(List<Node> brokers) {
+        Map<Integer, List<ObservedDirectory>> directories = new HashMap<>();
+        admin.describeLogDirs(brokers.stream().map(Node::id).toList(),
+                new DescribeLogDirsOptions().timeoutMs(DIRECTORIES_TIMEOUT_MS)).descriptions()
+                .forEach((broker, future) -> orNothing(future)
+                        .ifPresent(described -> directories.put(broker, observed(described))));
+        return directories;
+    }
+
+    private static List<ObservedDirectory> observed(Map<String, LogDirDescription> described) {
+        List<ObservedDirectory> directories = new ArrayList<>();
+        described.forEach((path, directory) -> {
+            ApiException error = directory.error();
+            directories.add(new ObservedDirectory(path, directory.totalBytes().orElse(-1),
+                    directory.usableBytes().orElse(-1),
+                    error == null ? null : String.valueOf(error.getMessage()),
+                    directory.replicaInfos().keySet()));
+        });
+        return directories;
+    }
+
     static <T> Optional<T> orNothing(KafkaFuture<T> future) {
         try {
             return Optional.ofNullable(future.get());
@@ -139,40 +172,6 @@ public final class ClusterReader {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();
-        }
-    }
-
-    /** Reads the log directories of brokers. */
-    private static final class DirectoryReader {
-        /** Disks are a minor part of the status, so a broker that hangs since its status was read delays it only shortly. */
-        private static final int TIMEOUT_MS = 5_000;
-
-        private final Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> futures;
-
-        /** Sends the requests. */
-        DirectoryReader(Admin admin, Collection<Integer> brokers) {
-            futures = admin.describeLogDirs(brokers, new DescribeLogDirsOptions().timeoutMs(TIMEOUT_MS))
-                    .descriptions();
-        }
-
-        /** The directories by broker; a broker that does not respond, or does not permit it, is absent. */
-        Map<Integer, List<ObservedDirectory>> await() {
-            Map<Integer, List<ObservedDirectory>> directories = new HashMap<>();
-            futures.forEach((broker, future) -> ClusterReader.orNothing(future)
-                    .ifPresent(described -> directories.put(broker, directories(described))));
-            return directories;
-        }
-
-        private static List<ObservedDirectory> directories(Map<String, LogDirDescription> described) {
-            List<ObservedDirectory> directories = new ArrayList<>();
-            described.forEach((path, directory) -> {
-                ApiException error = directory.error();
-                directories.add(new ObservedDirectory(path, directory.totalBytes().orElse(-1),
-                        directory.usableBytes().orElse(-1),
-                        error == null ? null : String.valueOf(error.getMessage()),
-                        directory.replicaInfos().keySet()));
-            });
-            return directories;
         }
     }
 }

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.QuorumInfo.ReplicaState;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines whether the controllers have a majority. Only the active controller describes the quorum; without one the
- * request fails at its timeout. The nodes' own statuses show that earlier.
+ * request fails at its timeout, and all others on its connection wait until then. So it is not sent if the nodes' own
+ * statuses show that there is none.
  */
 final class QuorumReader {
     private final List<NodeStatusResponse> statuses;
@@ -32,12 +34,12 @@ final class QuorumReader {
                 .map(Answered::status).toList();
     }
 
-    ObservedQuorum read(KafkaFuture<QuorumInfo> description) {
-        boolean isLost = !statuses.isEmpty() && statuses.stream().allMatch(ControllerSilence::isLost);
-        if (isLost && !description.isDone())
+    /** @param request asks the active controller to describe the quorum */
+    ObservedQuorum read(Supplier<KafkaFuture<QuorumInfo>> request) {
+        if (!statuses.isEmpty() && statuses.stream().allMatch(ControllerSilence::isLost))
             return lost();
         try {
-            return describe(description.get());
+            return describe(request.get().get());
         } catch (ExecutionException e) {
             return undescribed(e.getCause() == null ? e : e.getCause());
         } catch (InterruptedException e) {

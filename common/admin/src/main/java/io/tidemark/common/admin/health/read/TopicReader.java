@@ -4,6 +4,7 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.health.ObservedPartition;
+import io.tidemark.common.admin.health.ObservedQuorum;
 import io.tidemark.common.admin.text.BrokerIdList;
 import io.tidemark.common.admin.text.ConsoleText;
 import java.util.ArrayList;
@@ -32,6 +33,8 @@ final class TopicReader {
     static final int MAX_CONFIGS = 2_000;
     private static final int CONFIGS_PER_REQUEST = 250;
 
+    private static final String UNKNOWN_REASSIGNMENTS = "Which partitions are being reassigned is unknown: ";
+
     private final ClusterClient clusterClient;
     private final List<String> unread;
 
@@ -42,7 +45,8 @@ final class TopicReader {
     }
 
     /** The partitions of topics, or of all if null, ordered by name and number; topics that do not exist are skipped. */
-    List<ObservedPartition> partitions(@Nullable Collection<String> topics) throws CommandException {
+    List<ObservedPartition> partitions(@Nullable Collection<String> topics, ObservedQuorum quorum)
+            throws CommandException {
         Collection<String> names = topics != null ? topics
                 : clusterClient.await(clusterClient.admin().listTopics(
                         new ListTopicsOptions().listInternal(true)
@@ -54,18 +58,22 @@ final class TopicReader {
         new TreeMap<>(clusterClient.existingTopics(names, ClusterReader.RESPONSE_TIMEOUT_MS)).forEach(
                 (name, topic) -> topic.partitions().forEach(each -> partitions.add(partition(name, each))));
         return partitions.stream().allMatch(ObservedPartition::isInSync) ? partitions
-                : withoutCopies(partitions);
+                : withoutCopies(partitions, quorum);
     }
 
     /** Leaves out replicas that a reassignment is still creating: their partitions lack nothing meanwhile. */
-    private List<ObservedPartition> withoutCopies(List<ObservedPartition> partitions) {
+    private List<ObservedPartition> withoutCopies(List<ObservedPartition> partitions, ObservedQuorum quorum) {
+        if (quorum.isSilent()) {
+            unread.add(UNKNOWN_REASSIGNMENTS + "no active controller answers.");
+            return partitions;
+        }
         Map<TopicPartition, PartitionReassignment> reassignments;
         try {
             reassignments = clusterClient.await(clusterClient.admin().listPartitionReassignments(
                     new ListPartitionReassignmentsOptions().timeoutMs(ClusterReader.CONTROLLER_TIMEOUT_MS))
                     .reassignments());
         } catch (CommandException e) {
-            unread.add("Which partitions are being reassigned is unknown: " + e.getMessage() + ".");
+            unread.add(UNKNOWN_REASSIGNMENTS + e.getMessage() + ".");
             return partitions;
         }
         return partitions.stream().map(each -> {

@@ -1,6 +1,7 @@
 package io.tidemark.common.admin.health.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.tidemark.common.admin.cluster.NodeStatusResult;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
@@ -10,7 +11,9 @@ import io.tidemark.common.admin.health.ObservedQuorum.Unknown;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.StatusParts;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.internals.KafkaFutureImpl;
@@ -24,17 +27,24 @@ class QuorumReaderTest {
                 0, 0);
     }
 
-    private static KafkaFutureImpl<QuorumInfo> failed(Exception cause) {
+    private static Supplier<KafkaFuture<QuorumInfo>> failed(Exception cause) {
         KafkaFutureImpl<QuorumInfo> description = new KafkaFutureImpl<>();
         description.completeExceptionally(cause);
-        return description;
+        return () -> description;
     }
 
     @Test
-    void nodesWithoutControllersAreBelievedAtOnce() {
-        KafkaFutureImpl<QuorumInfo> unanswered = new KafkaFutureImpl<>();
-        assertThat(new QuorumReader(List.of(status(false, 9_000), status(false, 8_000))).read(unanswered))
+    void nodesWithoutControllersAreBelievedWithoutARequest() {
+        assertThat(new QuorumReader(List.of(status(false, 9_000), status(false, 8_000)))
+                .read(() -> fail("The request would block its connection until it times out")))
                 .isEqualTo(new Lost(8_000L, List.of(1, 2, 3)));
+    }
+
+    @Test
+    void oneNodeInContactIsEnoughToAskTheController() {
+        assertThat(new QuorumReader(List.of(status(false, 9_000), status(true, 20)))
+                .read(failed(new ClusterAuthorizationException("asked"))))
+                .isEqualTo(new Unknown("asked", false));
     }
 
     @Test

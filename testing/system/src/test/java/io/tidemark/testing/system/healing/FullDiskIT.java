@@ -70,10 +70,10 @@ class FullDiskIT {
                 createTopic(cluster);
                 await(() -> Files.exists(data.resolve(BallastDisk.FILE_NAME)));
                 await(() -> !isAccepted(cluster));
-                OtherProgram.fill(other);
+                OtherProgram.fill(other, data);
                 assertThat(isAccepted(cluster)).isFalse();
                 assertThat(cluster.process(1).terminate()).isZero();
-                OtherProgram.fill(other);
+                OtherProgram.fill(other, data);
 
                 cluster.start(1);
                 assertThat(read(cluster)).isEqualTo(acknowledged).isPositive();

@@ -53,14 +53,15 @@ class FullLeaderIT {
                     node -> (node == 1 ? images.directory(0) : directory).resolve("data-" + node), LAUNCHER,
                     NODES, _ -> TidemarkCluster.PATIENT + "leader.imbalance.check.interval.seconds=5\n")) {
                 cluster.startAll();
-                writeWhileADiskFills(cluster, images.directory(0).resolve("other"));
+                writeWhileADiskFills(cluster, images.directory(0));
                 for (int node : cluster.nodes())
                     assertThat(cluster.process(node).terminate()).isZero();
             }
         }
     }
 
-    private void writeWhileADiskFills(TidemarkCluster cluster, Path other) throws Exception {
+    private void writeWhileADiskFills(TidemarkCluster cluster, Path volume) throws Exception {
+        Path other = volume.resolve("other");
         Map<String, Object> connection = Map.of("bootstrap.servers", cluster.bootstrapServers());
         TopicHealth health = new TopicHealth(cluster, TOPIC);
         try (Admin admin = Admin.create(connection)) {
@@ -72,7 +73,7 @@ class FullLeaderIT {
                 SteadyProducer.DEFAULT_REQUEST_TIMEOUT_MS)) {
             cluster.process(1).await("records are written", () -> producer.acknowledged() > 1_000);
             producer.resetLongestPauses();
-            OtherProgram.fill(other);
+            OtherProgram.fill(other, volume.resolve("data-1"));
             cluster.process(2).await("broker 1 leads nothing", () -> leads(health) == 0);
             long before = producer.acknowledged();
             cluster.process(2).await("records are written", () -> producer.acknowledged() > before + 1_000);

@@ -58,7 +58,7 @@ class FullMetadataDiskIT {
                 for (int node : cluster.nodes()) {
                     Path ballast = metadata.apply(node).resolve(BallastDisk.FILE_NAME);
                     cluster.process(node).await("there is ballast", () -> Files.exists(ballast));
-                    OtherProgram.fill(images.directory(node - 1).resolve("other"));
+                    OtherProgram.fill(images.directory(node - 1).resolve("other"), metadata.apply(node));
                 }
 
                 int active = admin.describeMetadataQuorum().quorumInfo().get().leaderId();

@@ -1,6 +1,7 @@
 package io.tidemark.broker.replica;
 
 import io.tidemark.common.config.DynamicBrokerConfig;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.SchemaRules;
 import io.tidemark.common.config.TopicConfig;
@@ -55,8 +56,19 @@ public final class TopicSettings {
 
     /** Returns the configuration of a topic, which need not exist. */
     public TopicConfig of(String topic) {
-        return topic.isEmpty() ? defaults.forTopic(Map.of())
-                : defaults.forTopic(image.configs().of(ConfigResource.topic(topic)).values());
+        if (topic.isEmpty())
+            return defaults.forTopic(Map.of());
+        Map<String, String> own = image.configs().of(ConfigResource.topic(topic)).values();
+        TopicConfig config = defaults.forTopic(own);
+        return InternalTopics.NAMES.contains(topic) && config.get(TopicKeys.FLUSH_MESSAGES) > 1 ? synced(own)
+                : config;
+    }
+
+    /** Offsets, transactions and schemas must be as durable as the most durable records that depend on them. */
+    private TopicConfig synced(Map<String, String> own) {
+        Map<String, String> values = new HashMap<>(own);
+        values.put(TopicKeys.FLUSH_MESSAGES.name(), "1");
+        return defaults.forTopic(values);
     }
 
     /** Returns the configuration that a deleted topic would have after an undelete. */

@@ -93,10 +93,11 @@ public final class LogKeys {
             .atLeast(0).dynamic().served()
             .doc("How long the files of a deleted segment or topic stay, renamed, before they are removed.");
     public static final ConfigKey<Long> LOG_FLUSH_INTERVAL_MESSAGES = TABLE
-            .count("log.flush.interval.messages", Long.MAX_VALUE)
+            .count("log.flush.interval.messages", 1L)
+            .changedFrom("9223372036854775807", "A power failure loses no acknowledged record.")
             .atLeast(1).dynamic().served()
-            .doc("After how many records a partition is flushed to disk. 1 means that what was "
-                    + "acknowledged is on disk.");
+            .doc("After how many records a partition is flushed to disk. With 1, a record is on disk before it is"
+                    + " acknowledged. The cluster's own topics always have 1.");
     public static final ConfigKey<Long> LOG_FLUSH_SCHEDULER_INTERVAL_MS = TABLE
             .ms("log.flush.scheduler.interval.ms", Long.MAX_VALUE)
             .atLeast(0).served()

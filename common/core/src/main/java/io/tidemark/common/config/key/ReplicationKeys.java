@@ -43,7 +43,7 @@ public final class ReplicationKeys {
             .dynamic()
             .served()
             .doc("Whether a replica that may lack acknowledged records is elected leader when no other is left.");
-    public static final ConfigKey<String> MIN_ACKS = TABLE.text("min.acks", "0")
+    public static final ConfigKey<String> MIN_ACKS = TABLE.text("min.acks", "all")
             .oneOf("0", "1", "all", "-1").dynamic().served().own()
             .doc("With `all` or `-1`, writes with acks 0 or 1 are treated as writes with acks=all. With 0 or 1,"
                     + " they keep their own acks.");

@@ -38,8 +38,9 @@ public final class TopicKeys {
             .doc("How long the files of a deleted segment or topic stay, renamed, before they are removed.");
     public static final ConfigKey<Long> FLUSH_MESSAGES = TABLE
             .inheriting("flush.messages", LogKeys.LOG_FLUSH_INTERVAL_MESSAGES).served()
-            .doc("After how many records a partition is flushed to disk. 1 means that what was "
-                    + "acknowledged is on the disks of `min.insync.replicas` brokers.");
+            .doc("After how many records a partition is flushed to disk. With 1, a record is on the disks of"
+                    + " all in-sync replicas before it is acknowledged. With more, a power failure of all replicas"
+                    + " loses the newest records.");
     public static final ConfigKey<Long> FLUSH_MS = TABLE.inheriting("flush.ms", LogKeys.LOG_FLUSH_INTERVAL_MS)
             .served().doc("For how long records may stay unflushed.");
     public static final ConfigKey<List<String>> FOLLOWER_REPLICATION_THROTTLED_REPLICAS = TABLE
@@ -169,7 +170,8 @@ public final class TopicKeys {
             .doc("Whether requests are refused that delete the topic, delete its records or shorten its retention.");
     public static final ConfigKey<String> MIN_ACKS = TABLE.inheriting("min.acks", ReplicationKeys.MIN_ACKS)
             .own().served()
-            .doc("With `all`, writes with acks 0 or 1 are treated as writes with acks=all.");
+            .doc("With `all`, writes with acks 0 or 1 are treated as writes with acks=all. With 0 or 1, they keep"
+                    + " their own acks, and a change of leader loses what was not replicated.");
     public static final ConfigKey<Integer> LEADER_FAILOVER_DELAY_MS = TABLE
             .inheriting("leader.failover.delay.ms", ReplicationKeys.LEADER_FAILOVER_DELAY_MS).own().served()
             .doc("How much longer a silent or stalled leader keeps the topic. One whose"

@@ -96,11 +96,17 @@ final class ConfigTranslation {
         boolean isExplicit = source.configSource() == OF_TOPIC;
         boolean isNeeded = key.equals(TopicKeys.MIN_INSYNC_REPLICAS)
                 ? needsMinInsync(Integer.parseInt(text), isExplicit)
-                : isExplicit || !value.equals(defaults.get(key));
+                : isExplicit || (!value.equals(defaults.get(key)) && !syncsLess(key, text));
         if (isNeeded && !text.equals(own.get(key.name())))
             changes.add(ConfigEntry.newBuilder().setKey(key.name()).setValue(text).build());
         if (!isNeeded && own.containsKey(key.name()))
             changes.add(ConfigEntry.newBuilder().setKey(key.name()).build());
+    }
+
+    /** Kafka's default is never to sync. A copy gives up syncing only if its topic has chosen that. */
+    private boolean syncsLess(ConfigKey<?> key, String text) {
+        return key.equals(TopicKeys.FLUSH_MESSAGES)
+                && Long.parseLong(text) > defaults.get(TopicKeys.FLUSH_MESSAGES);
     }
 
     private boolean needsMinInsync(int wanted, boolean isExplicit) {

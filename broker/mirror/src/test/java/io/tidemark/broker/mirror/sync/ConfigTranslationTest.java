@@ -59,6 +59,14 @@ class ConfigTranslationTest {
     }
 
     @Test
+    void aCopySyncsUnlessItsTopicHasOptedOut() {
+        report("flush.messages", Long.toString(Long.MAX_VALUE), BUILT_IN);
+        assertThat(changes(Map.of())).isEmpty();
+        report("flush.messages", "1000", OF_TOPIC);
+        assertThat(changes(Map.of())).containsExactly("flush.messages=1000");
+    }
+
+    @Test
     void theSettingsOfWritesAreCopiedAndASourceWithoutThemLeavesThoseOfTheCopy() {
         assertThat(changes(Map.of("min.acks", "all", "leader.failover.delay.ms", "7000"))).isEmpty();
         report("min.acks", "all", OF_TOPIC);

@@ -50,6 +50,8 @@ record NodeLayout(int id, Path directory, int clientPort, int controllerPort, in
         all.setProperty("num.shards", "1");
         // A test acts on the node that leaderOf has returned, so preferred leaders return as late as in Kafka.
         all.setProperty("leader.imbalance.check.interval.seconds", "300");
+        // The data is thrown away, so no test has to wait for the disk.
+        all.setProperty("log.flush.interval.messages", Long.toString(Long.MAX_VALUE));
         all.putAll(settings);
         all.setProperty("node.id", Integer.toString(id));
         all.setProperty("process.roles", "broker,controller");

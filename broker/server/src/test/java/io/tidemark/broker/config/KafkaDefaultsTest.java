@@ -98,7 +98,7 @@ class KafkaDefaultsTest {
         TopicConfig plain = new TopicDefaults(defaults, Map.of(), Map.of()).forTopic(Map.of());
         assertThat(kafkasTopicKeys().filter(key -> differs(key, ofTopics, plain.get(key)))
                 .map(ConfigKey::name))
-                .containsExactly("min.insync.replicas");
+                .containsExactlyInAnyOrder("min.insync.replicas", "flush.messages");
     }
 
     private static boolean differs(ConfigKey<?> key, Map<String, KafkaKey> kafkaKeys, Object value) {

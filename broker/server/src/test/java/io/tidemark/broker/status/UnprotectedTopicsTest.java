@@ -35,7 +35,7 @@ class UnprotectedTopicsTest {
 
     @BeforeEach
     void start(@TempDir Path root) throws Exception {
-        broker = new TestBroker(root);
+        broker = new TestBroker(root, "min.acks=0");
         logs = broker.topicOn("logs", TestBroker.SELF, TestBroker.OTHER);
     }
 

@@ -119,7 +119,8 @@ class HeldBackProduceTest {
     }
 
     @Test
-    void writeWithoutAcksDoesNotWaitForTheFollowers() throws Exception {
+    void writeThatKeepsItsAcksZeroDoesNotWaitForTheFollowers() throws Exception {
+        broker.setOnTopic("t", "min.acks", "0");
         long heldBeforeMs = heldMs();
         try (RawClient client = broker.connect()) {
             send(client, 0, 500_000);
@@ -129,7 +130,8 @@ class HeldBackProduceTest {
     }
 
     @Test
-    void writeWithAcksOneIsAnsweredAlthoughTheWindowIsFull() throws Exception {
+    void writeThatKeepsItsAcksOneIsAnsweredAlthoughTheWindowIsFull() throws Exception {
+        broker.setOnBrokers("min.acks", "1");
         try (RawClient client = broker.connect()) {
             send(client, 1, 500_000);
             assertThat(receiveOffset(client)).isEqualTo(WINDOW);
@@ -138,8 +140,7 @@ class HeldBackProduceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void minAcksMakesEveryWriteWaitForTheWindow(int acks) throws Exception {
-        broker.setOnTopic("t", "min.acks", "all");
+    void byDefaultEveryWriteWaitsForTheWindow(int acks) throws Exception {
         long heldBeforeMs = heldMs();
         try (RawClient client = broker.connect()) {
             send(client, acks, 500_000);
@@ -153,8 +154,7 @@ class HeldBackProduceTest {
     }
 
     @Test
-    void minAcksOfAllBrokersDelaysTheResponseUntilTheCommit() throws Exception {
-        broker.setOnBrokers("min.acks", "all");
+    void byDefaultTheResponseToAcksOneWaitsForTheCommit() throws Exception {
         followerReaches(WINDOW);
         try (RawClient client = broker.connect()) {
             assertThat(errorWithin(200, client, 1)).isEqualTo(Errors.REQUEST_TIMED_OUT);
@@ -196,7 +196,7 @@ class HeldBackProduceTest {
             for (int i = 0; i < 200; i++)
                 send(client, 0, 100);
         }
-        followerReaches(WINDOW);
-        followerReaches(WINDOW + 200);
+        for (int offset = WINDOW; offset <= WINDOW + 200; offset += 20)
+            followerReaches(offset);
     }
 }

@@ -37,7 +37,7 @@ class NewLeaderWritesTest {
     private final Uuid slow;
 
     NewLeaderWritesTest(@TempDir Path root) throws Exception {
-        broker = new TestBroker(root);
+        broker = new TestBroker(root, "min.acks=0"); // no follower fetches
         ready = broker.topic("ready", 1);
         broker.blockIo();
         slow = broker.topicWithoutLog("slow", TestBroker.SELF, TestBroker.OTHER);

@@ -84,6 +84,9 @@ class ParallelChecksTest {
             }
         });
         id = broker.topic("t", 2);
+        // By this clock, a write that waits for its sync would time out.
+        broker.setOnTopic("t", "min.acks", "0");
+        broker.setOnTopic("t", "flush.messages", Long.toString(Long.MAX_VALUE));
         client = broker.connect();
         send(1, GZIP, T0);
         assertThat(receive().baseOffset()).isZero();

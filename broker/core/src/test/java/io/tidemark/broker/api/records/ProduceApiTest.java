@@ -386,11 +386,12 @@ class ProduceApiTest {
     @Test
     void missingFollowerLetsAcksAllTimeOut() throws Exception {
         Uuid two = broker.topicOn("two", TestBroker.SELF, TestBroker.OTHER);
+        broker.setOnTopic("two", "min.acks", "1");
         ProduceRequestData request = produce(-1, to("two", two, part(0, records(T0)))).setTimeoutMs(100);
         assertThat(error(only(broker.sendAndReceive(ApiKeys.PRODUCE, BY_ID_VERSION, request))))
                 .isEqualTo(Errors.REQUEST_TIMED_OUT);
         assertThat(error(
-                only(broker.sendAndReceive(ApiKeys.PRODUCE, BY_ID_VERSION, request.setAcks((short) 1)))))
+                only(broker.sendAndReceive(ApiKeys.PRODUCE, BY_ID_VERSION, request.setAcks((short) 1).setTimeoutMs(30_000)))))
                 .isEqualTo(Errors.NONE);
     }
 

@@ -47,6 +47,8 @@ class SeveralShardsTest {
                 RawClient first = broker.connect();
                 RawClient second = broker.connect()) {
             Uuid id = broker.topic("t", 1);
+            // Each sync is a hand-over too.
+            broker.setOnTopic("t", "flush.messages", Long.toString(Long.MAX_VALUE));
             long[] handovers = new long[2];
             for (int round = 0; round < handovers.length; round++) {
                 long before = broker.handovers();
@@ -145,7 +147,7 @@ class SeveralShardsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void followerGetsTheHugeBatchesOfSeveralShardsOneByOne(boolean isPipelined) throws Exception {
-        try (TestBroker broker = new TestBroker(root, "num.shards=2", "message.max.bytes=20000000");
+        try (TestBroker broker = new TestBroker(root, "num.shards=2", "message.max.bytes=20000000", "min.acks=1");
                 RawClient follower = broker.connect()) {
             Uuid[] ids = new Uuid[2];
             for (int i = 0; i < ids.length; i++) {

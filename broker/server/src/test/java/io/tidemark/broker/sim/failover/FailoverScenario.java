@@ -19,7 +19,8 @@ import org.apache.kafka.common.TopicIdPartition;
 
 /**
  * A failure, and what the contract promises about it. In every scenario the cluster recovers, no record is lost that was
- * acknowledged with acks=all, no writer gets a fatal error, and no replaced leader acknowledges by itself.
+ * acknowledged with acks=all, no writer gets a fatal error, and no replaced leader acknowledges by itself. Writers keep
+ * their own acks, since leases exist for them; with {@link #runWithDefaultAcks} no acknowledged record may be lost at all.
  */
 public abstract class FailoverScenario implements LongConsumer {
     static final int SESSION_MS = 1_500;
@@ -48,11 +49,18 @@ public abstract class FailoverScenario implements LongConsumer {
 
     /** Runs and checks the scenario, and returns a hash of its history. */
     final long fingerprintOf(long seed) {
-        FailoverWorld world = new FailoverWorld(seed, setup(seed));
+        FailoverWorld world = new FailoverWorld(seed, setup(seed).withOwnAcks());
         run(world, world.broker(FailoverWorld.FIRST_LEADER), seed);
         world.requireStored(
                 each -> each.acks() == ProduceRequest.ALL || (each.acks() == 1 && losesNothing()));
         return world.scheduler.fingerprint();
+    }
+
+    final void runWithDefaultAcks(long seed) {
+        FailoverWorld world = new FailoverWorld(seed, setup(seed));
+        run(world, world.broker(FailoverWorld.FIRST_LEADER), seed);
+        world.requireStored(each -> each.acks() != 0);
+        assertThat(world.leaders.answeredBeforeCommit()).isZero();
     }
 
     FailoverSetup setup(long seed) {

@@ -17,6 +17,11 @@ record FailoverSetup(int directories, boolean hasQueuedWrites, String ofControll
         return new FailoverSetup(1 + random.nextInt(2), random.oneIn(2), "", "");
     }
 
+    /** Returns this setup with {@code min.acks=0}. */
+    FailoverSetup withOwnAcks() {
+        return withSettings(ofControllers, "min.acks=0\n" + ofBrokers);
+    }
+
     FailoverSetup withSettings(String controllers, String brokers) {
         return new FailoverSetup(directories, hasQueuedWrites, controllers, brokers);
     }

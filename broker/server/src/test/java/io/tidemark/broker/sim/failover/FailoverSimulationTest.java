@@ -116,6 +116,11 @@ class FailoverSimulationTest {
     }
 
     @Test
+    void byDefaultNoFailureLosesAWriteWithAcksOne() {
+        Seeds.forEach("failover", 4, 300, new FailoverScenario.RandomFailures()::runWithDefaultAcks);
+    }
+
+    @Test
     void writersContinueWithoutControllers() {
         Seeds.forEach("failover", 2, 100, new FailoverScenario.ControllersAway()::accept);
     }

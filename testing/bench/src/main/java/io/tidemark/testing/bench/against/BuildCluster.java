@@ -43,7 +43,7 @@ record BuildCluster(ServerCluster nodes, List<Integer> metricsPorts) implements 
 
     /** Adds the counts of each path that this machine and this build can provide. */
     void putCounts(Figures figures, String suffix) throws Exception {
-        RequestCounts counts = new RequestCounts(nodes, metricsPorts);
+        RequestCounts counts = new RequestCounts(nodes, metricsPorts, Map.of());
         for (CountedPath path : CountedPath.values()) {
             RequestCounts.Work work = counts.work(path);
             figures.put(path.key() + "_allocated_bytes" + suffix, work.allocatedBytes());

@@ -27,9 +27,9 @@ public enum CountedPath {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    LoadTopic createTopic(ServerCluster cluster) throws Exception {
-        return this == REPLICATION ? LoadTopic.create(cluster, 1, Map.of())
-                : LoadTopic.withOneReplica(cluster);
+    LoadTopic createTopic(ServerCluster cluster, Map<String, String> configs) throws Exception {
+        return this == REPLICATION ? LoadTopic.create(cluster, 1, configs)
+                : LoadTopic.withOneReplica(cluster, configs);
     }
 
     void run(LoadTopic topic, int records) throws Exception {

@@ -26,15 +26,18 @@ public final class RequestCounts {
 
     private final ServerCluster cluster;
     private final List<Integer> metricsPorts;
+    private final Map<String, String> configs;
 
-    public RequestCounts(ServerCluster cluster, List<Integer> metricsPorts) {
+    /** @param configs those of the written topic */
+    public RequestCounts(ServerCluster cluster, List<Integer> metricsPorts, Map<String, String> configs) {
+        this.configs = configs;
         this.cluster = cluster;
         this.metricsPorts = metricsPorts;
     }
 
     public Work work(CountedPath path) throws Exception {
         try (LoadTopic _ = LoadTopic.create(cluster, IDLE_PARTITIONS, Map.of());
-                LoadTopic topic = path.createTopic(cluster)) {
+                LoadTopic topic = path.createTopic(cluster, configs)) {
             path.run(topic, RECORDS);
             Work before = workSoFar();
             path.run(topic, RECORDS);
@@ -60,7 +63,7 @@ public final class RequestCounts {
         List<Path> shards = new ArrayList<>();
         for (int node : cluster.nodes())
             shards.addAll(ShardActivity.shardsOf(pid(node)));
-        try (LoadTopic topic = path.createTopic(cluster)) {
+        try (LoadTopic topic = path.createTopic(cluster, configs)) {
             path.run(topic, RECORDS / 10);
             try (SystemCalls calls = SystemCalls.of(shards)) {
                 path.run(topic, RECORDS);

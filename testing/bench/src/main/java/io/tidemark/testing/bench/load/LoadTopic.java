@@ -87,8 +87,9 @@ public final class LoadTopic implements AutoCloseable {
     }
 
     /** Creates a topic of one partition, which only the first node has. */
-    public static LoadTopic withOneReplica(ServerCluster cluster) throws Exception {
-        return new LoadTopic(cluster, LoadSecurity.PLAINTEXT, 1).create(1, Map.of());
+    public static LoadTopic withOneReplica(ServerCluster cluster, Map<String, String> configs)
+            throws Exception {
+        return new LoadTopic(cluster, LoadSecurity.PLAINTEXT, 1).create(1, configs);
     }
 
     private LoadTopic create(int replicationFactor, Map<String, String> configs) throws Exception {

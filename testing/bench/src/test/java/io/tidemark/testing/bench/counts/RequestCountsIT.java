@@ -28,17 +28,16 @@ class RequestCountsIT {
     private static final double MAX_HAND_OVERS = 0.3;
 
     private static ServerCluster cluster;
-    private static RequestCounts counts;
+    private static List<Integer> ports;
 
     @BeforeAll
     static void start(@TempDir Path home) throws Exception {
-        List<Integer> ports = FreePorts.take(NODES);
+        ports = FreePorts.take(NODES);
         cluster = TidemarkCluster.create(home, node -> home.resolve("data-" + node), Clusters.launcher(),
                 NODES,
                 node -> LoadTopic.NODE_SETTINGS + "num.shards=2\nmetrics.listener=127.0.0.1:"
                         + ports.get(node - 1));
         cluster.startAll();
-        counts = new RequestCounts(cluster, ports);
     }
 
     @AfterAll
@@ -46,24 +45,32 @@ class RequestCountsIT {
         cluster.close();
     }
 
+    private static RequestCounts counts(boolean isSynced) {
+        return new RequestCounts(cluster, ports,
+                isSynced ? Map.of() : Map.of("flush.messages", Long.toString(Long.MAX_VALUE)));
+    }
+
+    /** @param syncs for each record; the end of each is handed over to the shard */
     @ParameterizedTest
-    @CsvSource({"PRODUCE, 5400, 1.5", "REPLICATION, 29000, 6", "FETCH, 11300, 2.5"})
-    void allocationsWakeUpsAndHandOversStayWithinTheirLimits(CountedPath path, double bytes, double wakeUps)
-            throws Exception {
-        RequestCounts.Work work = counts.work(path);
+    @CsvSource({"PRODUCE, 0, 5400, 1.5", "REPLICATION, 0, 29000, 6", "FETCH, 0, 11300, 2.5",
+        "PRODUCE, 1, 8000, 3", "REPLICATION, 3, 50000, 12", "FETCH, 1, 14000, 4"})
+    void allocationsWakeUpsAndHandOversStayWithinTheirLimits(CountedPath path, int syncs, double bytes,
+            double wakeUps) throws Exception {
+        RequestCounts.Work work = counts(syncs > 0).work(path);
         System.err.println(path + ": " + work);
 
         assertThat(work.allocatedBytes()).as("allocated bytes").isBetween(bytes / 2, bytes);
         assertThat(work.wakeUps()).as("wake-ups").isPositive().isLessThan(wakeUps);
-        assertThat(work.handOvers()).as("hand-overs").isLessThan(MAX_HAND_OVERS);
+        assertThat(work.handOvers()).as("hand-overs").isLessThan(syncs + MAX_HAND_OVERS);
     }
 
     @ParameterizedTest
-    @CsvSource({"PRODUCE, 4.6", "REPLICATION, 24", "FETCH, 9"})
-    void systemCallsStayWithinTheirLimit(CountedPath path, double limit) throws Exception {
+    @CsvSource({"PRODUCE, false, 4.6", "REPLICATION, false, 24", "FETCH, false, 9", "PRODUCE, true, 8",
+        "REPLICATION, true, 44", "FETCH, true, 13"})
+    void systemCallsStayWithinTheirLimit(CountedPath path, boolean isSynced, double limit) throws Exception {
         assumeTrue(SystemCalls.canBeCounted(), "needs root and strace");
 
-        Map<String, Double> calls = counts.systemCalls(path);
+        Map<String, Double> calls = counts(isSynced).systemCalls(path);
         System.err.println(path + ": " + calls);
 
         assertThat(calls.values().stream().mapToDouble(each -> each).sum()).as("the sum of %s", calls)

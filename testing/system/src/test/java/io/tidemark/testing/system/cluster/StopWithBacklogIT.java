@@ -39,7 +39,8 @@ class StopWithBacklogIT {
             List<Integer> replicas = List.of(cluster.addBroker(), cluster.addBroker());
             for (int each : replicas)
                 cluster.start(each);
-            admin.createTopics(List.of(new NewTopic(PARTITION.topic(), Map.of(0, replicas)))).all()
+            admin.createTopics(List.of(new NewTopic(PARTITION.topic(), Map.of(0, replicas))
+                    .configs(Map.of("min.acks", "1")))).all()
                     .get(PATIENCE_S, TimeUnit.SECONDS);
             ServerProcess leader = cluster.process(replicas.getFirst());
             ServerProcess follower = cluster.process(replicas.getLast());

@@ -101,8 +101,7 @@ public final class LogEndReporter {
                 .setTopicIdHigh(partition.topicId().getMostSignificantBits())
                 .setTopicIdLow(partition.topicId().getLeastSignificantBits())
                 .setPartition(partition.partition()).setLeaderEpoch(leaderEpoch)
-                .setEndOffset(log.logEndOffset()).setHighWatermark(log.highWatermark())
-                .setFlushesEveryRecord(log.config().flushing().messages() == 1);
+                .setEndOffset(log.logEndOffset()).setHighWatermark(log.highWatermark());
         LeaderEpochs epochs = log.copyOfEpochs();
         long next = end.getEndOffset();
         for (int i = epochs.size() - 1; i >= 0 && end.getEpochsCount() < MAX_EPOCHS; i--) {

@@ -37,6 +37,7 @@ import io.tidemark.common.system.EventLoopShard;
 import io.tidemark.common.system.ShardGroup;
 import io.tidemark.controller.call.AdaptiveTimeouts;
 import io.tidemark.controller.call.ControllerCalls;
+import io.tidemark.controller.call.SyncedReplicas;
 import io.tidemark.controller.client.BootstrapSearch;
 import io.tidemark.controller.client.BrokerDescription;
 import io.tidemark.controller.client.ClientEnvironment;
@@ -51,6 +52,7 @@ import io.tidemark.controller.rpc.RpcTransport;
 import io.tidemark.controller.rpc.TlsTransition;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.directory.SyncedLogs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -352,10 +354,12 @@ final class BrokerNode {
                 .orElse(BrokerDescription.UNCLEAN_SHUTDOWN);
         List<Uuid> ids = directories.stream().flatMap(each -> each.metaProperties().ids()).distinct()
                 .toList();
+        SyncedLogs synced = SyncedLogs.in(logs);
         BrokerDescription description = new BrokerDescription(config.nodeId(),
                 BrokerDescription.newIncarnation(environment.randomness()),
                 AdvertisedListeners.of(config, network.listeners()),
-                config.get(ListenerKeys.BROKER_RACK), ids, previousEpoch);
+                config.get(ListenerKeys.BROKER_RACK), ids, previousEpoch,
+                SyncedReplicas.of(synced.brokerEpoch(), synced.partitions()));
         ClientEnvironment on = new ClientEnvironment(shard(), newCalls(), environment.clock(),
                 environment.randomness(),
                 io,

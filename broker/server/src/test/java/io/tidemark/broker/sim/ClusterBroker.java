@@ -26,8 +26,10 @@ import io.tidemark.common.peer.Allowance;
 import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.controller.call.LogEndReport;
+import io.tidemark.controller.call.SyncedReplicas;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.directory.SyncedLogs;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
@@ -140,9 +142,11 @@ public final class ClusterBroker {
             logEnds = new LogEndReporter(id, first(), replicas);
             fetchSessionFactory = new FetchSessionFactory(images, replicas, MemoryBudget.unlimited());
             LogDirectory directory = store.directories().getFirst();
+            SyncedLogs synced = SyncedLogs.in(store);
             brokerProcess = new SimulatedController.BrokerProcess(id, lives, host.name(),
                     Objects.requireNonNull(directory.metaProperties().directoryId()),
-                    directory.previousBrokerEpoch());
+                    directory.previousBrokerEpoch(),
+                    SyncedReplicas.of(synced.brokerEpoch(), synced.partitions()));
             world.clients.onProcessCreated(this, io);
         }
 

@@ -2,7 +2,9 @@ package io.tidemark.broker.sim;
 
 import io.tidemark.sim.LinkLatency;
 import io.tidemark.sim.SeededRandomness;
+import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 
 /**
  * The parameters of a cluster, which a seed determines.
@@ -10,7 +12,7 @@ import java.util.OptionalInt;
  * @param brokers their number, with ids from 0
  * @param replicas of each partition at first
  * @param minInsync {@code min.insync.replicas}
- * @param flushAll {@code flush.messages=1}, so that the cluster survives a power failure of all machines
+ * @param flushAll whether the topics keep {@code flush.messages=1}, so that the cluster survives a power failure of all machines
  * @param shards of most brokers; see {@link #shardsOf}
  * @param chaosMs how long faults are injected
  * @param ioDelayMs the longest duration of a flush
@@ -24,6 +26,7 @@ public record ClusterSeed(long seed, int brokers, int partitions, int replicas, 
         boolean flushAll,
         int shards, long chaosMs, int ioDelayMs, long lagMs, LinkLatency latency, int lostOneIn,
         int doubledOneIn, OptionalInt segmentMs, int retentionBytes) {
+    static final String NEVER_FLUSH = Long.toString(Long.MAX_VALUE);
     private static final int NEVER = 1 << 30;
 
     public static ClusterSeed of(long seed, int brokers) {
@@ -47,6 +50,22 @@ public record ClusterSeed(long seed, int brokers, int partitions, int replicas, 
     public ClusterSeed withShards(int count) {
         return new ClusterSeed(seed, brokers, partitions, replicas, minInsync, flushAll, count, chaosMs,
                 ioDelayMs, lagMs, latency, lostOneIn, doubledOneIn, segmentMs, retentionBytes);
+    }
+
+    /** Returns this cluster with the default contract of a write. */
+    ClusterSeed withDefaultContract() {
+        return new ClusterSeed(seed, brokers, partitions, replicas, (replicas + 1) / 2, true, shards, chaosMs,
+                ioDelayMs, lagMs, latency, lostOneIn, doubledOneIn, segmentMs, retentionBytes);
+    }
+
+    /** Returns the settings by which topics give up safety. In half of the seeds, writers keep their own acks. */
+    public Map<String, String> optOuts() {
+        Map<String, String> settings = new TreeMap<>();
+        if (!flushAll)
+            settings.put("flush.messages", NEVER_FLUSH);
+        if (seed % 4 < 2)
+            settings.put("min.acks", "0");
+        return settings;
     }
 
     /** In half of the seeds one broker has a single shard, and so needs a connection for each shard of a leader. */

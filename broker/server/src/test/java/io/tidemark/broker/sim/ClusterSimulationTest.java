@@ -33,6 +33,16 @@ class ClusterSimulationTest {
     }
 
     @Test
+    void aReplicaLeadsAfterAPowerFailureByWhatItHasSyncedAndNotByItsSettings() {
+        Seeds.forEach("cluster", 20, 1_000, new SeedRunner.OfChangingSyncs()::accept);
+    }
+
+    @Test
+    void twoOfThreeBrokersServeEverythingAcknowledgedAfterABlackout() {
+        Seeds.forEach("cluster", 10, 1_000, new SeedRunner.OfBlackout()::accept);
+    }
+
+    @Test
     void sameSeedGivesSameHistory() {
         ClusterWorld one = new ClusterWorld(1, 3);
         one.run();

@@ -37,6 +37,8 @@ public final class ClusterWorld {
     /** How often brokers look for segments to delete or compact. */
     private static final long CLEANUP_MS = 300;
 
+    /** Enough to fence a silent broker and elect leaders, but less than an election by logs waits. */
+    private static final long RETURN_MS = 5_000;
     /** Few, so that share coordinators write many snapshots. */
     static final int UPDATES_PER_SNAPSHOT = 7;
 
@@ -202,6 +204,38 @@ public final class ClusterWorld {
         });
     }
 
+    /** As {@link #runWithPowerFailure}, shortly after the topics have begun or ceased to sync. */
+    void runWithChangingSyncs() {
+        run(() -> {
+            converge("all are in sync", invariants::areAllInSync);
+            for (int i = random.nextInt(4); i >= 0; i--) {
+                setOnTopics("flush.messages", i % 2 == seed.seed() % 2 ? "1" : ClusterSeed.NEVER_FLUSH);
+                runFor(1 + random.nextInt(150));
+            }
+            faultInjector.failPowerOfAll();
+        });
+    }
+
+    private void setOnTopics(String key, String value) {
+        controller.commit(clients.topics().stream()
+                .map(topic -> Events.config(ConfigResourceType.TOPIC, topic, Map.of(key, value))).toList());
+    }
+
+    /** Runs with one fault: all machines lose power, and the others must serve writers before the last one returns. */
+    void runWithBlackout() {
+        run(() -> {
+            converge("all are in sync", invariants::areAllInSync);
+            runFor(random.nextInt(500));
+            faultInjector.failPowerOfAllAndStartAllButOne();
+            runFor(RETURN_MS);
+            long before = acknowledged();
+            runFor(RETURN_MS);
+            if (acknowledged() == before || partitions.stream()
+                    .anyMatch(each -> each.in(controller.image()).isr().size() != brokers.size() - 1))
+                throw new AssertionError("The brokers that have returned do not serve: " + state());
+        });
+    }
+
     private void injectFaults() {
         long until = nowMs() + seed.chaosMs();
         while (nowMs() < until) {
@@ -281,8 +315,7 @@ public final class ClusterWorld {
         }
         Map<String, String> settings = new TreeMap<>(
                 Map.of("min.insync.replicas", "" + seed.minInsync()));
-        if (seed.flushAll())
-            settings.put("flush.messages", "1");
+        settings.putAll(seed.optOuts());
         seed.segmentMs().ifPresent(ms -> settings.putAll(cleanupSettings(topic, ms)));
         settings.putAll(clients.settings(seed));
         settings.putAll(clients.ownSettings(topic));

@@ -312,6 +312,16 @@ final class FaultInjector {
         }
     }
 
+    /** Fails the power of all machines, and starts all but one of them. */
+    void failPowerOfAllAndStartAllButOne() {
+        List<ClusterBroker> down = new ArrayList<>(world.brokers());
+        down.forEach(each -> each.crash(CrashKind.POWER, false));
+        while (down.size() > 1) {
+            world.runFor(random.nextInt(MAX_BOOT_MS));
+            start(down.remove(/* index */ random.nextInt(down.size())));
+        }
+    }
+
     // ---- the end
 
     /**

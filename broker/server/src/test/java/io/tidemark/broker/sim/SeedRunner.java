@@ -1,5 +1,6 @@
 package io.tidemark.broker.sim;
 
+import io.tidemark.sim.SimulatedScheduler;
 import java.util.function.LongConsumer;
 
 /** Runs a seed: even ones with three brokers, odd ones with five. Throws if an invariant is violated. */
@@ -14,6 +15,23 @@ public final class SeedRunner implements LongConsumer {
         @Override
         public void accept(long seed) {
             new ClusterWorld(seed, 3).runWithPowerFailure();
+        }
+    }
+
+    /** The same, shortly after their topics have begun or ceased to sync. */
+    public static final class OfChangingSyncs implements LongConsumer {
+        @Override
+        public void accept(long seed) {
+            new ClusterWorld(seed, 3).runWithChangingSyncs();
+        }
+    }
+
+    /** Three brokers that sync and lose power together, of which one returns late. */
+    public static final class OfBlackout implements LongConsumer {
+        @Override
+        public void accept(long seed) {
+            new ClusterWorld(ClusterSeed.of(seed, 3).withDefaultContract(), new SimulatedScheduler(seed),
+                    new ClusterProducers(), null).runWithBlackout();
         }
     }
 

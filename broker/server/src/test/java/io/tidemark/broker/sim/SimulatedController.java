@@ -9,6 +9,7 @@ import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.call.LogEndReport;
+import io.tidemark.controller.call.SyncedReplicas;
 import io.tidemark.controller.decision.BrokerReports;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.Decision;
@@ -52,7 +53,8 @@ public final class SimulatedController {
      * @param number number of the process among those of that broker
      * @param previousEpoch the epoch with which the previous process has shut down cleanly, or -1
      */
-    record BrokerProcess(int id, long number, String host, Uuid directory, long previousEpoch) {
+    record BrokerProcess(int id, long number, String host, Uuid directory, long previousEpoch,
+            SyncedReplicas synced) {
         Uuid incarnation() {
             return new Uuid(id + 1, number);
         }
@@ -188,7 +190,7 @@ public final class SimulatedController {
                         .setSecurityProtocol("PLAINTEXT"))
                 .clearLogDirectories()
                 .addLogDirectories(UuidValues.of(process.directory))
-                .build(), known == null || known.epoch() == process.previousEpoch);
+                .build(), known == null || known.epoch() == process.previousEpoch, process.synced);
         begin(Kind.REGISTER, process.id, sweep, () -> {
             if (sweep.isOvertaken())
                 throw new AssertionError(process + ": its registration was replaced without another one");

@@ -4,6 +4,7 @@ import io.tidemark.common.config.Listener;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.record.SupportedFeature;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.controller.call.SyncedReplicas;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
@@ -20,9 +21,10 @@ import org.apache.kafka.common.message.BrokerRegistrationRequestData;
  *             missing, and heartbeats report those that are offline
  * @param previousEpoch its broker epoch at the last clean shutdown; {@link #UNCLEAN_SHUTDOWN} if the last shutdown was
  *             not clean
+ * @param synced the replicas that have lost nothing although it was not
  */
 public record BrokerDescription(int nodeId, Uuid incarnationId, List<Listener> listeners,
-        Optional<String> rack, List<Uuid> logDirectories, long previousEpoch) {
+        Optional<String> rack, List<Uuid> logDirectories, long previousEpoch, SyncedReplicas synced) {
     /** The last shutdown was not clean, or the broker never ran. */
     public static final long UNCLEAN_SHUTDOWN = -1;
 
@@ -32,6 +34,12 @@ public record BrokerDescription(int nodeId, Uuid incarnationId, List<Listener> l
                     "invalid broker: node " + nodeId + ", incarnation " + incarnationId);
         listeners = List.copyOf(listeners);
         logDirectories = List.copyOf(logDirectories);
+    }
+
+    /** Describes a broker without synced replicas. */
+    public BrokerDescription(int nodeId, Uuid incarnationId, List<Listener> listeners, Optional<String> rack,
+            List<Uuid> logDirectories, long previousEpoch) {
+        this(nodeId, incarnationId, listeners, rack, logDirectories, previousEpoch, SyncedReplicas.NONE);
     }
 
     /** Generates the incarnation id of a new process; like Kafka's, its string form does not begin with a dash. */
@@ -62,6 +70,7 @@ public record BrokerDescription(int nodeId, Uuid incarnationId, List<Listener> l
                     .setName(each.getName())
                     .setMinSupportedVersion((short) each.getMinLevel())
                     .setMaxSupportedVersion((short) each.getMaxLevel()));
+        synced.addTo(request);
         return request;
     }
 }

@@ -9,6 +9,7 @@ import io.tidemark.common.task.Outcome.Answered;
 import io.tidemark.common.text.Printable;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.call.CallerConnection;
+import io.tidemark.controller.call.SyncedReplicas;
 import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.partition.RegisterBrokerSweep;
 import io.tidemark.controller.lifecycle.BrokerSweeps.Kind;
@@ -137,7 +138,8 @@ final class Registrations {
         ClusterImage newest = controller.newest();
         BrokerImage before = newest.brokers().broker(id);
         RegisterBrokerSweep sweep = new RegisterBrokerSweep(newest, RegistrationRules.event(request),
-                before == null || before.epoch() == request.previousBrokerEpoch());
+                before == null || before.epoch() == request.previousBrokerEpoch(),
+                SyncedReplicas.read(request));
         Pending now = new Pending(request.incarnationId());
         now.connection = connection;
         now.waiting.add(callback);

@@ -32,7 +32,14 @@ public enum LogMarker {
      * open of the log syncs the segment first. The marker itself needs no sync: after a power failure the visible file
      * is the one on disk.
      */
-    TRUNCATING("being-cut");
+    TRUNCATING("being-cut"),
+
+    /**
+     * Every record that the replica has counted as replicated is on disk, so a power failure takes none of them. It is set
+     * only while all records are flushed, and its deletion is synced before an unflushed record counts. The settings are
+     * no such evidence, since they may have changed just before the failure.
+     */
+    SYNCED("synced");
 
     public final String fileName;
 
@@ -43,6 +50,10 @@ public enum LogMarker {
     /** Creates the marker in a partition's directory. */
     public void set(Disk disk, Path directory) throws IOException {
         disk.open(directory.resolve(fileName), Disk.Mode.APPEND).close();
+    }
+
+    public boolean isSet(Disk disk, Path directory) throws IOException {
+        return disk.exists(directory.resolve(fileName));
     }
 
     /** Deletes the marker if it exists. */

@@ -18,13 +18,15 @@ import org.slf4j.LoggerFactory;
  * <p>More words stand between the two. Earlier releases skip them when they read the file, and drop them when they
  * register. {@code mount=ID} ({@link Disk#mountId}) must be known and match: a volume that fails loses its page cache, and no
  * longer lets the broker delete this file. {@code marks-deletions} shows that the last broker has written a
- * {@code DeletionMarker} for each deletion. Stateless; blocks.
+ * {@code DeletionMarker} for each deletion, and {@code marks-syncs} that it has kept each {@code LogMarker.SYNCED} true.
+ * Stateless; blocks.
  */
 final class BrokerEpochMarker {
     static final String FILE_NAME = ".tidemark_epoch";
     static final int MAX_BYTES = 1024;
 
     private static final String MARKS_DELETIONS = " marks-deletions ";
+    private static final String MARKS_SYNCS = " marks-syncs";
     private static final String MOUNT = " mount=";
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerEpochMarker.class);
@@ -39,7 +41,8 @@ final class BrokerEpochMarker {
     /** As {@link #write}, for a broker that has checkpointed the log start offsets of all logs in the directory. */
     static void writeForBroker(Disk disk, Path logDirectory, long brokerEpoch) throws IOException {
         file(disk, logDirectory)
-                .write(brokerEpoch + mount(disk, logDirectory) + MARKS_DELETIONS + disk.bootId());
+                .write(brokerEpoch + mount(disk, logDirectory) + MARKS_SYNCS + MARKS_DELETIONS
+                        + disk.bootId());
     }
 
     /** Returns whether the last broker that used the directory has marked its deletions of segments. */
@@ -50,6 +53,20 @@ final class BrokerEpochMarker {
         } catch (CorruptStateFileException reportedByRead) {
             return false;
         }
+    }
+
+    /** Returns the epoch of the last broker that used the directory if it has marked its synced logs, otherwise -1. */
+    static long epochOfSyncMarks(Disk disk, Path logDirectory) throws IOException {
+        try {
+            String text = file(disk, logDirectory).readText(MAX_BYTES);
+            return text != null && text.contains(MARKS_SYNCS) ? epochIn(text) : CleanShutdownMarker.NO_EPOCH;
+        } catch (CorruptStateFileException | NumberFormatException reportedByRead) {
+            return CleanShutdownMarker.NO_EPOCH;
+        }
+    }
+
+    private static long epochIn(String text) {
+        return Long.parseLong(text.substring(0, text.indexOf(' ')));
     }
 
     /** Returns whether the last broker that used the directory may have run an earlier release. */
@@ -66,7 +83,7 @@ final class BrokerEpochMarker {
                 return CleanShutdownMarker.NO_EPOCH;
             if (text.contains(MOUNT) && !isSameMount(text, disk, logDirectory))
                 return CleanShutdownMarker.NO_EPOCH;
-            return Long.parseLong(text.substring(0, text.indexOf(' ')));
+            return epochIn(text);
         } catch (CorruptStateFileException | NumberFormatException e) {
             LOG.warn("Failed to read {}; assuming that the broker lost power: {}",
                     logDirectory.resolve(FILE_NAME), e.getMessage());

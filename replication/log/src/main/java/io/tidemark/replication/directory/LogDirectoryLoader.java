@@ -103,11 +103,13 @@ final class LogDirectoryLoader {
                 if (entry.isDirectory())
                     classify(entry.name());
             }
+            readSyncMarkers();
             torn.takeFrom(found);
             previousRun.retainOnly(found);
             exactStarts = previousRun.readExactStarts();
+            // An earlier release keeps the marker when it writes a gap, which a recovery would then take for damage.
             if (BrokerEpochMarker.isOfEarlierRelease(setup.disk(), directory.path()))
-                clearGaplessMarkers(found);
+                clearMarkers(LogMarker.GAPLESS);
             openAll(found);
             stop.check(); // Before writing anything that depends on all logs.
         } catch (IOException e) {
@@ -127,12 +129,20 @@ final class LogDirectoryLoader {
                 .filter(each -> !directory.lost().partitions().contains(each)).toList();
     }
 
-    /** An earlier release keeps the marker when it writes a gap, which a recovery would then take for damage. */
-    private void clearGaplessMarkers(List<TopicPartition> partitions) throws IOException {
-        for (TopicPartition each : partitions) {
+    /** An earlier release keeps these markers while it counts unflushed records. Only a power failure makes them matter. */
+    private void readSyncMarkers() throws IOException {
+        if (previousRun.epochOfSyncMarks() == CleanShutdownMarker.NO_EPOCH) {
+            clearMarkers(LogMarker.SYNCED);
+        } else if (!previousRun.wasClean() || previousRun.brokerEpoch() == CleanShutdownMarker.NO_EPOCH) {
+            for (TopicPartition each : found) previousRun.readSyncMarker(each, directory.pathOf(each));
+        }
+    }
+
+    private void clearMarkers(LogMarker marker) throws IOException {
+        for (TopicPartition each : found) {
             Path path = directory.pathOf(each);
-            if (setup.disk().exists(path.resolve(LogMarker.GAPLESS.fileName))) {
-                LogMarker.GAPLESS.clear(setup.disk(), path);
+            if (marker.isSet(setup.disk(), path)) {
+                marker.clear(setup.disk(), path);
                 setup.disk().syncDirectory(path);
             }
         }

@@ -2,6 +2,7 @@ package io.tidemark.replication.directory;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.log.ClosedLogState;
 import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
 import java.io.IOException;
@@ -30,6 +31,9 @@ final class PreviousRun {
     private final Map<TopicPartition, CheckpointedOffsets> known = new ConcurrentHashMap<>();
     private final Map<TopicPartition, ClosedLogState> closed;
     private final Map<TopicPartition, CheckpointedOffsets> missing = new ConcurrentHashMap<>();
+    private final Set<TopicPartition> markedSynced = ConcurrentHashMap.newKeySet();
+    /** Set before the run is shared. */
+    private long epochOfSyncMarks = CleanShutdownMarker.NO_EPOCH;
 
     /** @param shutdown null unless the process has shut down cleanly */
     PreviousRun(Disk disk, Path path, @Nullable ClosedLogsFile shutdown, long brokerEpoch) {
@@ -46,6 +50,7 @@ final class PreviousRun {
         ClosedLogsFile shutdown = readClosed(disk, path);
         PreviousRun run = new PreviousRun(disk, path, shutdown,
                 shutdown == null ? BrokerEpochMarker.read(disk, path) : shutdown.brokerEpoch());
+        run.epochOfSyncMarks = BrokerEpochMarker.epochOfSyncMarks(disk, path);
         run.readCheckpoints(run.wasClean && disk.exists(path.resolve(CleanShutdownMarker.FILE_NAME)));
         CleanShutdownMarker.delete(disk, path);
         ClosedLogsFile.delete(disk, path);
@@ -96,6 +101,22 @@ final class PreviousRun {
     /** As {@link LogDirectory#previousBrokerEpoch}. */
     long brokerEpoch() {
         return brokerEpoch;
+    }
+
+    /** The broker epoch for which the logs' markers show whether they were synced, or -1 if they show nothing. */
+    long epochOfSyncMarks() {
+        return epochOfSyncMarks;
+    }
+
+    /** Looks for {@link LogMarker#SYNCED} in the directory of a log. Blocks. */
+    void readSyncMarker(TopicPartition partition, Path log) throws IOException {
+        if (LogMarker.SYNCED.isSet(disk, log))
+            markedSynced.add(partition);
+    }
+
+    /** The logs in which {@link #readSyncMarker} has found it. */
+    Set<TopicPartition> markedSynced() {
+        return markedSynced;
     }
 
     /** Whether everything that the process has written is still there, so that no power failure has come between. */

@@ -2,6 +2,7 @@ package io.tidemark.replication.log;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
+import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.checkpoint.OffsetFileName;
 import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentFiles;
@@ -149,6 +150,7 @@ public final class ClosedLogState {
         LogParts parts = log.parts();
         parts.offsets().open(checkpointedOffsets(), logEndOffset);
         parts.unsynced().opened(true); // the small files beside the segments are still to be written
+        parts.flushing().opened(LogMarker.SYNCED.isSet(files.environment().disk(), files.directory()));
         int length = rest.getInt();
         parts.producers().load(logEndOffset,
                 length == IN_A_FILE ? null : rest.slice(rest.position(), length));

@@ -67,6 +67,8 @@ public final class GroupCommit {
         long inMs = log.flushing().dueInMs();
         if (inMs == 0)
             flush();
+        else if (log.flushing().lacksMarker())
+            submit(log.flushing().prepareMarker());
         else if (inMs != LogFlushing.NEVER && timer == null)
             setTimer(inMs);
     }

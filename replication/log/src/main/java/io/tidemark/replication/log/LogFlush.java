@@ -4,6 +4,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
+import io.tidemark.replication.checkpoint.LogMarker;
 import io.tidemark.replication.log.UnsyncedChanges.Covered;
 import io.tidemark.replication.log.UnsyncedChanges.PendingSnapshot;
 import io.tidemark.replication.log.segment.SegmentFiles;
@@ -31,6 +32,11 @@ import org.jspecify.annotations.Nullable;
  * these files, and the log's {@linkplain UnsyncedCreation creation}.
  */
 public final class LogFlush {
+    /** What a flush does to the marker {@link LogMarker#SYNCED} once the records are on disk. */
+    enum Marking {
+        KEEP, SET, SET_UNSYNCED, CLEAR
+    }
+
     /** From this many closed segments on, one sync of the file system replaces the four that each takes. */
     static final int MIN_SEGMENTS_FOR_BULK_SYNC = 16;
 
@@ -44,6 +50,7 @@ public final class LogFlush {
     private final Covered changes;
     private final @Nullable String abortedCounts;
     private final @Nullable SharedFile active;
+    private final Marking marking;
     private final long segments;
     private final long upTo;
     private final long decidedUpTo;
@@ -54,7 +61,8 @@ public final class LogFlush {
      * @param allowsBulkSync whether it may sync the file system instead of each file
      */
     LogFlush(SegmentFiles files, List<Path> closedFiles, @Nullable SharedFile active, Covered changes,
-            @Nullable String abortedCounts, long upTo, ProducerStates producers, boolean allowsBulkSync) {
+            @Nullable String abortedCounts, long upTo, ProducerStates producers, boolean allowsBulkSync,
+            Marking marking) {
         this.disk = files.environment().disk();
         this.directory = files.directory();
         List<PendingSnapshot> snapshots = oneForEachOffset(changes.snapshots());
@@ -70,6 +78,7 @@ public final class LogFlush {
         this.changes = changes;
         this.abortedCounts = abortedCounts;
         this.active = active;
+        this.marking = marking;
         this.upTo = upTo;
         this.decidedUpTo = producers.decidedUpTo(upTo);
     }
@@ -88,6 +97,10 @@ public final class LogFlush {
         return changes;
     }
 
+    Marking marking() {
+        return marking;
+    }
+
     @Nullable
     String abortedCounts() {
         return abortedCounts;
@@ -103,9 +116,21 @@ public final class LogFlush {
                 active.file().force();
             if (changes.hasDirectoryChanged() || rolls() > 0)
                 disk.syncDirectory(directory);
+            mark();
         } finally {
             release();
         }
+    }
+
+    private void mark() throws IOException {
+        if (marking == Marking.KEEP)
+            return;
+        if (marking == Marking.CLEAR)
+            LogMarker.SYNCED.clear(disk, directory);
+        else
+            LogMarker.SYNCED.set(disk, directory);
+        if (marking != Marking.SET_UNSYNCED)
+            disk.syncDirectory(directory);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.tidemark.replication.log;
 
+import io.tidemark.replication.checkpoint.LogMarker;
+import io.tidemark.replication.log.LogFlush.Marking;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.producer.ProducerSnapshots;
@@ -32,6 +34,8 @@ public final class LogFlushing {
     private final LogAppender appender;
     private final Supplier<LogConfig> config;
     private @Nullable LogFlush last;
+    /** Invariant: true whenever a power failure could leave {@link LogMarker#SYNCED} on the disk. */
+    private boolean isMarked;
 
     LogFlushing(SegmentFiles files, SegmentList segments, OffsetBounds offsets, LogAvailability availability,
             UnsyncedChanges unsynced, AbortedTransactions aborted, LogProducers producers,
@@ -47,6 +51,29 @@ public final class LogFlushing {
         this.config = config;
     }
 
+    /** Called when the log is opened. */
+    void opened(boolean hasMarker) {
+        isMarked = hasMarker;
+    }
+
+    /** Whether only flushed records may count as replicated. A log that opts out stays so until its marker is gone. */
+    public boolean isSynced() {
+        return isMarked || flushesEveryRecord();
+    }
+
+    private boolean flushesEveryRecord() {
+        return config.get().flushing().messages() == 1;
+    }
+
+    /** Whether the log is synced, but its directory does not show that yet. */
+    boolean lacksMarker() {
+        return !isMarked && flushesEveryRecord() && !availability.isOffline();
+    }
+
+    private boolean hasOutdatedMarker() {
+        return isMarked && !flushesEveryRecord();
+    }
+
     /**
      * The time in milliseconds until the next flush if nothing is appended: 0 for now, {@link Long#MAX_VALUE} for
      * never.
@@ -54,7 +81,7 @@ public final class LogFlushing {
     public long dueInMs() {
         if (availability.isOffline())
             return NEVER;
-        if (hasClosedUnflushed())
+        if (hasClosedUnflushed() || hasOutdatedMarker())
             return 0;
         long unflushed = offsets.logEndOffset() - offsets.recoveryPoint();
         if (unflushed <= 0)
@@ -73,9 +100,9 @@ public final class LogFlushing {
                 || unsynced.hasSnapshots();
     }
 
-    /** Syncs everything appended to disk. Blocks. */
+    /** Syncs everything appended to disk. Keeps the marker, since the caller may not know the topic's settings. Blocks. */
     void flush() {
-        LogFlush flush = prepare();
+        LogFlush flush = prepare(Marking.KEEP);
         try {
             flush.run();
         } catch (IOException e) {
@@ -86,10 +113,24 @@ public final class LogFlushing {
 
     /** Writes the staged batches and creates a flush of everything written. */
     public LogFlush prepare() {
+        return prepare(lacksMarker() ? Marking.SET : hasOutdatedMarker() ? Marking.CLEAR : Marking.KEEP);
+    }
+
+    private LogFlush prepare(Marking marking) {
         return availability.onDisk(() -> {
             appender.write();
-            return flushOfAll();
+            return flushOfAll(marking);
         });
+    }
+
+    /**
+     * Creates a flush that only sets the marker of a log whose records are all flushed. It syncs nothing, so that thousands
+     * of new partitions cost no sync: a marker that a power failure takes only delays an election.
+     */
+    LogFlush prepareMarker() {
+        isMarked = true;
+        return new LogFlush(files, List.of(), null, unsynced.beginMarking(), null, offsets.recoveryPoint(),
+                producers.states(), false, Marking.SET_UNSYNCED);
     }
 
     /** Prepares the flush of a log whose files are closed for good. It holds no file, and so need not run. */
@@ -98,7 +139,7 @@ public final class LogFlushing {
         unsynced.directoryChanged();
         List<Path> all = unflushedFiles(segments.count());
         last = new LogFlush(files, all, null, unsynced.beginFlush(), aborted.unwrittenCounts(),
-                offsets.logEndOffset(), producers.states(), allowsBulkSync());
+                offsets.logEndOffset(), producers.states(), allowsBulkSync(), Marking.KEEP);
     }
 
     /** The result of {@link #prepareLast}, or null. */
@@ -127,31 +168,36 @@ public final class LogFlushing {
         return found.reversed();
     }
 
-    private LogFlush flushOfAll() throws IOException {
+    private LogFlush flushOfAll(Marking marking) throws IOException {
         List<Path> closed = unflushedFiles(segments.count() - 1);
         SharedFile active = segments.active().openLog(true).retain();
         UnsyncedChanges.Covered changes = unsynced.beginFlush();
         // Recovery counts the active segment's aborted transactions again, so only a roll or a shutdown writes them.
         String counts = closed.isEmpty() && changes.snapshots().isEmpty() ? null : aborted.unwrittenCounts();
+        isMarked |= marking == Marking.SET;
         return new LogFlush(files, closed, active, changes, counts, offsets.logEndOffset(),
-                producers.states(), allowsBulkSync());
+                producers.states(), allowsBulkSync(), marking);
     }
 
     /** No acknowledgement may rely on {@code syncfs}, which does not report failed writes before Linux 5.8. */
     private boolean allowsBulkSync() {
-        return config.get().flushing().messages() > 1;
+        return !isSynced();
     }
 
     /** Cancels a flush that will not run: the next one covers its work. */
     public void cancelled(LogFlush flush) {
         flush.release();
         unsynced.cancelFlush();
+        if (flush.marking() == Marking.SET || flush.marking() == Marking.SET_UNSYNCED)
+            isMarked = false;
     }
 
     /** Completes a successful flush: advances the recovery point. */
     public void completed(LogFlush flush) {
         aborted.countsWritten(flush.abortedCounts());
-        if (!unsynced.completeFlush(flush.changes()))
+        if (flush.marking() == Marking.CLEAR)
+            isMarked = false;
+        if (!unsynced.completeFlush(flush.changes()) || flush.marking() == Marking.SET_UNSYNCED)
             return;
         offsets.advanceDecidedUpTo(flush.decidedUpTo());
         if (flush.upTo() <= offsets.recoveryPoint())

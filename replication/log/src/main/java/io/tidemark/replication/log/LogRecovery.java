@@ -79,6 +79,7 @@ public final class LogRecovery {
     private boolean wasBeingTruncated;
     private boolean isMarkedGapless;
     private boolean isMarkedLost;
+    private boolean isMarkedSynced;
     private boolean isEverythingWritten;
     private boolean isStartExact;
     private boolean hasCutWrittenBatches;
@@ -236,6 +237,7 @@ public final class LogRecovery {
         parts.epochs().truncateFromEnd(end);
         completeEpochs(parts.epochs(), parts.segments(), found.logStartOffset());
         parts.epochs().truncateFromStart(found.logStartOffset());
+        parts.flushing().opened(isMarkedSynced);
         parts.producers().opened();
         parts.integrity().recovered(rot);
         parts.appender().restart();
@@ -296,6 +298,7 @@ public final class LogRecovery {
         wasBeingTruncated = names.contains(LogMarker.TRUNCATING.fileName);
         isMarkedGapless = names.contains(LogMarker.GAPLESS.fileName);
         isMarkedLost = names.contains(LogMarker.LOST_START.fileName);
+        isMarkedSynced = names.contains(LogMarker.SYNCED.fileName);
         deletedBelow = DeletionMarker.offsetIn(names);
         for (String name : names) classify(name, logs);
         List<Segment> segments = new ArrayList<>(logs.size() + 1);

@@ -291,8 +291,12 @@ public final class PartitionLog {
 
     /** The leader epoch of the last record; {@link OffsetAndEpoch#NO_EPOCH} if there is none. */
     public int epochOfLastRecord() {
-        long end = offsets.logEndOffset();
-        return end == 0 ? OffsetAndEpoch.NO_EPOCH : parts.epochs().epochFor(end - 1);
+        return epochBefore(offsets.logEndOffset());
+    }
+
+    /** The leader epoch of the record before an offset; {@link OffsetAndEpoch#NO_EPOCH} if there is none. */
+    public int epochBefore(long offset) {
+        return offset == 0 ? OffsetAndEpoch.NO_EPOCH : parts.epochs().epochFor(offset - 1);
     }
 
     /** Advances the high watermark to {@code offset}, at most to the log end offset; never lowers it. */

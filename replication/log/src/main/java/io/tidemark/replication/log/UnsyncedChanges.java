@@ -145,6 +145,14 @@ final class UnsyncedChanges {
         return covered;
     }
 
+    /** Begins a flush that syncs nothing. The next one covers the name that it creates. */
+    Covered beginMarking() {
+        hasDirectoryChanged = true;
+        isFlushing = true;
+        return new Covered(new UnsyncedCreation(files.environment().disk()), List.of(), null, false,
+                truncations);
+    }
+
     void cancelFlush() {
         hasDirectoryChanged = true;
         isFlushing = false;

@@ -80,7 +80,7 @@ public final class ReplicaDeparture {
     /** An empty log is left alone: with remote storage, it may still have to find out where it begins. */
     private boolean isLogFree() {
         PartitionLog log = local.log();
-        boolean mayFlushLong = local.isFlushing() && log.config().flushing().messages() != 1;
+        boolean mayFlushLong = local.isFlushing() && !local.isSynced();
         return jobs.isIdle() && !mayFlushLong && !log.isOffline() && !local.writes().isBlocked()
                 && log.logEndOffset() > 0;
     }

@@ -148,15 +148,19 @@ public final class LocalReplica {
 
     private GroupCommit flushesOf(PartitionLog of) {
         Executor threads = flush -> writes()
-                .flushThreads(context.io(), of.config().flushing().messages() == 1).execute(flush);
+                .flushThreads(context.io(), of.flushing().isSynced()).execute(flush);
         return new GroupCommit(of, context.shard(), threads, _ -> onFlushed.run(), onFlushed,
                 context::untilFlushCheckMs);
     }
 
+    /** Returns whether only flushed records count as replicated. */
+    public boolean isSynced() {
+        return log.flushing().isSynced();
+    }
+
     /** Returns the offset up to which this replica counts as having the log. */
     public long replicatedOffset() {
-        return log.config().flushing().messages() == 1 ? Math.min(log.recoveryPoint(), log.logEndOffset())
-                : log.logEndOffset();
+        return isSynced() ? Math.min(log.recoveryPoint(), log.logEndOffset()) : log.logEndOffset();
     }
 
     /** Starts a flush in the background if one is due, or sets a timer for it. */

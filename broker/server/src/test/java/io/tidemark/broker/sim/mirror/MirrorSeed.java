@@ -52,8 +52,7 @@ record MirrorSeed(long number, int partitions, boolean isCompacted, boolean hasD
                 "delete.retention.ms", "" + DELETE_RETENTION_MS,
                 "retention.bytes", "" + (losesRecords && hasDeletions ? cluster.retentionBytes() / 2 : -1),
                 "unclean.leader.election.enable", "" + (losesRecords && isUnclean)));
-        if (cluster.flushAll())
-            configs.put("flush.messages", "1");
+        configs.putAll(cluster.optOuts());
         cluster.segmentMs().ifPresent(ms -> configs.put("segment.ms", "" + ms));
         return configs;
     }

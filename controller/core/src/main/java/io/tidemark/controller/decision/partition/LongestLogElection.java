@@ -33,7 +33,7 @@ record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, Re
      */
     int leader(PartitionImage was, BrokerIds replicas, int last, boolean mayWait) {
         LogEnd own = endOf(last);
-        if (replicas.size() == 1 || (own != null && own.getFlushesEveryRecord()))
+        if (replicas.size() == 1)
             return last;
         if (own == null)
             return mayWait && mayReport(last) && reports.await(election) ? NO_LEADER : last;

@@ -8,6 +8,7 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.BrokerRegistered;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.controller.call.SyncedReplicas;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Sweep;
 import java.util.Collections;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Registers a process as a broker, after removing the previous incarnation from ISRs and leadership. If that one
  * stopped uncleanly, it is removed from the eligible leader replicas as well (KIP-966), since it may lack its last
- * records. Replicas in a log directory that is missing now are lost: the broker is not the last known leader of those
+ * records, except where its log shows that it was synced. Replicas in a log directory that is missing now are lost: the broker is not the last known leader of those
  * partitions either, and they get another directory. Where the directory of a replica is not known, it may be a missing
  * one, which counts as an unclean stop; if all directories of the previous incarnation are missing, the replica is
  * lost.
@@ -35,6 +36,7 @@ public final class RegisterBrokerSweep implements Sweep {
 
     private final BrokerRegistered registration;
     private final boolean stoppedCleanly;
+    private final SyncedReplicas synced;
     private final long replacedEpoch;
     private final int brokerId;
     private final Set<Uuid> directories = new HashSet<>();
@@ -57,8 +59,11 @@ public final class RegisterBrokerSweep implements Sweep {
      * @param registration the event, with the broker fenced
      * @param stoppedCleanly whether the process proved that the previous incarnation, with the replaced epoch, stopped
      *     cleanly, with all its log directories
+     * @param synced the replicas that have lost no records even if it did not
      */
-    public RegisterBrokerSweep(ClusterImage image, BrokerRegistered registration, boolean stoppedCleanly) {
+    public RegisterBrokerSweep(ClusterImage image, BrokerRegistered registration, boolean stoppedCleanly,
+            SyncedReplicas synced) {
+        this.synced = synced;
         this.registration = registration;
         this.stoppedCleanly = stoppedCleanly;
         brokerId = registration.getBrokerId();
@@ -69,6 +74,11 @@ public final class RegisterBrokerSweep implements Sweep {
         List<Uuid> had = before == null ? List.of() : before.logDirectories();
         lacksDirectory = !directories.containsAll(had);
         lacksAll = lacksDirectory && Collections.disjoint(directories, had);
+    }
+
+    /** Creates the sweep for a broker without synced replicas. */
+    public RegisterBrokerSweep(ClusterImage image, BrokerRegistered registration, boolean stoppedCleanly) {
+        this(image, registration, stoppedCleanly, SyncedReplicas.NONE);
     }
 
     private long epoch(ClusterImage image) {
@@ -103,7 +113,8 @@ public final class RegisterBrokerSweep implements Sweep {
         Uuid directory = was.directory(brokerId);
         boolean isKnown = !directory.equals(Uuid.ZERO_UUID) && !ReplicaDirectories.isMark(directory);
         boolean lostLog = isKnown ? !directories.contains(directory) : lacksAll;
-        boolean mayLackRecords = lostLog || !stoppedCleanly || (lacksDirectory && !isKnown);
+        boolean hasAllWrites = stoppedCleanly || synced.contains(replacedEpoch, topic.name(), partition);
+        boolean mayLackRecords = lostLog || !hasAllWrites || (lacksDirectory && !isKnown);
         if (!was.isr().contains(brokerId)
                 && !(mayLackRecords && was.eligibleLeaderReplicas().contains(brokerId))
                 && !lostLog)

@@ -9,9 +9,13 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.BrokerRegistered;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.controller.call.SyncedReplicas;
 import io.tidemark.controller.decision.Sweep;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
@@ -178,6 +182,37 @@ class DepartingBrokerSweepsTest {
         assertThat(cluster.describe("a", 0)).isEqualTo("1 2 3 / last 2");
         cluster.run(new UnfenceSweep(2, cluster.epoch(2)));
         assertThat(cluster.describe("a", 0)).isEqualTo("1 2 3 / isr 2 / leader 2");
+    }
+
+    @Test
+    void afterAPowerFailureOnlyTheSyncedReplicasStayEligible() {
+        cluster.topic("a");
+        cluster.partition("a", "1 2 3 / elr 1 3 / last 3");
+        cluster.partition("a", "1 2 3 / elr 1 3 / last 3");
+        cluster.partition("a", "1 2 3 / elr 3 / last 3");
+        cluster.fence(1, 2, 3);
+        registerSynced(cluster.epoch(1), 0, 2);
+        cluster.run(new UnfenceSweep(1, cluster.epoch(1)));
+        assertThat(cluster.describe("a", 0)).isEqualTo("1 2 3 / isr 1 / elr 3 / leader 1");
+        assertThat(cluster.describe("a", 1)).isEqualTo("1 2 3 / elr 3 / last 3");
+        assertThat(cluster.describe("a", 2)).as("it was not in sync").isEqualTo("1 2 3 / elr 3 / last 3");
+    }
+
+    @Test
+    void syncedLogsOfAnEarlierProcessProveNothing() {
+        cluster.topic("a");
+        cluster.partition("a", "1 2 3 / elr 1 3 / last 3");
+        cluster.fence(1, 2, 3);
+        registerSynced(cluster.epoch(1) - 1, 0);
+        assertThat(cluster.describe("a", 0)).isEqualTo("1 2 3 / elr 3 / last 3");
+    }
+
+    /** Re-registers broker 1 after a power failure, with synced partitions of the topic a as they come over the wire. */
+    private void registerSynced(long brokerEpoch, Integer... partitions) {
+        BrokerRegistrationRequestData request = new BrokerRegistrationRequestData();
+        new SyncedReplicas(brokerEpoch, Map.of("a", Set.of(partitions))).addTo(request);
+        cluster.run(new RegisterBrokerSweep(cluster.image, Events.registration(1, NEW_EPOCH).build(), false,
+                SyncedReplicas.read(request)));
     }
 
     /** Re-registers broker 1, with this directory alone. */

@@ -102,13 +102,6 @@ class LongestLogElectionTest {
     }
 
     @Test
-    void aLastLeaderThatFlushesEveryRecordLeadsAtOnce() {
-        report(1, log(0, 10).setFlushesEveryRecord(true));
-
-        assertThat(leader()).isOne();
-    }
-
-    @Test
     void brokersOfAnEarlierReleaseAreNotAwaited() {
         shard.run(() -> reports.onHeartbeat(cluster.broker(3), null));
         report(1, log(0, 10));

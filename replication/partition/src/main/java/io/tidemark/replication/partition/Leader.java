@@ -44,6 +44,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     private final long epochStartOffset;
     private final IsrTracker isr;
     private final FollowerReads followerReads;
+    private final OwnSyncTime ownSync;
     private final LeaderTiering tiering;
     private final LeaderTimer timer;
     private final LeaderAppends appends;
@@ -78,6 +79,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         this.epochStartOffset = local.log().logEndOffset();
         this.isr = new IsrTracker(context.isr(), local, registration, epochStartOffset, this);
         this.followerReads = new FollowerReads(local, isr, fetches);
+        this.ownSync = new OwnSyncTime(local);
         this.tiering = new LeaderTiering(context.tier(), local, registration, fetches::wake, retention);
         this.timer = new LeaderTimer(context, this::onTimer);
         this.appends = new LeaderAppends(context, local, traffic, isr, tiering, pending, timer);
@@ -253,7 +255,10 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     /** Called when more of the log or a later log start offset has become durable. */
     void flushed() {
+        ownSync.flushed(produces.oldestRequiredOffset(), context.nowMs());
         advanceHighWatermark();
+        if (!local.log().config().acceptance().requiresAllAcks())
+            appends.completeLocal();
         deletes.check();
     }
 
@@ -429,9 +434,13 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     public void checkSilentFollowers() {
         followerReads.excuseWaiting();
         if (produces.oldestSinceMs() != PendingProduces.NEVER)
-            isr.removeSilent(produces.oldestRequiredOffset(), produces.oldestSinceMs());
+            removeSilent(produces.oldestRequiredOffset(), produces.oldestSinceMs());
         else if (gate.isHolding() && local.log().highWatermark() < local.log().logEndOffset())
-            isr.removeSilent(local.log().highWatermark() + 1, gate.progressMs());
+            removeSilent(local.log().highWatermark() + 1, gate.progressMs());
+    }
+
+    private void removeSilent(long requiredOffset, long sinceMs) {
+        isr.removeSilent(requiredOffset, ownSync.silenceBeginMs(requiredOffset, sinceMs, context.nowMs()));
     }
 
     private void onTimer(long lateMs) {
@@ -440,8 +449,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         if (isPause)
             isr.stalled();
         isr.timerFired(lateMs, isPause);
-        if (!produces.isEmpty() && appends.isCertainToLead())
-            produces.completeLeased();
+        appends.completeLocal();
         produces.expire(context.nowMs());
         appends.expireUnwritten();
         deletes.expire();

@@ -137,22 +137,23 @@ final class LeaderAppends {
     /** Checks before the append: a refused batch is not in the log, so its producer can safely retry it. */
     private Errors admit(ProduceRequest request) {
         boolean requiresCommit = request.acks() == ProduceRequest.ALL;
-        if (requiresCommit || (request.origin() == AppendOrigin.CLIENT && !isr.holdsLease())) {
+        boolean isClient = request.origin() == AppendOrigin.CLIENT;
+        boolean needsFollowers = requiresCommit || (isClient && !isr.holdsLease());
+        if (needsFollowers) {
             if (requiresCommit ? isr.isStillStale() : isr.checkStale())
                 return Errors.NOT_LEADER_OR_FOLLOWER;
             if (requiresCommit && isr.isUnderMinIsr())
                 return Errors.NOT_ENOUGH_REPLICAS;
-            if (request.acks() != 0
-                    && produces.size() + appendedThisTurn.size() >= context.limits().maxWaitingProduces())
-                return Errors.REQUEST_TIMED_OUT;
         }
+        if (request.acks() != 0 && (needsFollowers || (isClient && local.isSynced()))
+                && produces.size() + appendedThisTurn.size() >= context.limits().maxWaitingProduces())
+            return Errors.REQUEST_TIMED_OUT;
         // A marker may have to read the transaction index. Its coordinator sends it again.
         if (request.origin().endsTransactions() && local.writes().isBlocked())
             return Errors.NOT_ENOUGH_REPLICAS;
         if (!hasRoom(request))
             return Errors.KAFKA_STORAGE_ERROR;
-        return request.origin() == AppendOrigin.CLIENT ? refusedBatches.check(request.records())
-                : Errors.NONE;
+        return isClient ? refusedBatches.check(request.records()) : Errors.NONE;
     }
 
     /** Returns whether there is room for a batch; a duplicate needs none. */
@@ -186,7 +187,7 @@ final class LeaderAppends {
     }
 
     /** The lease rests on the newest image, which may have ended this epoch without the shard knowing yet. */
-    boolean isCertainToLead() {
+    private boolean isCertainToLead() {
         return isr.holdsLease()
                 && !context.cluster().isLedByAnother(local.id(), isr.registration().leaderEpoch());
     }
@@ -247,7 +248,8 @@ final class LeaderAppends {
         ProduceRequest request = produce.request();
         request.listener().recordsDone();
         if (!produce.requiresCommit()
-                && (request.acks() == 0 || request.origin() != AppendOrigin.CLIENT || isr.holdsLease()))
+                && (request.acks() == 0 || request.origin() != AppendOrigin.CLIENT
+                        || (produce.requiredOffset() <= local.replicatedOffset() && isr.holdsLease())))
             produce.succeed();
         else if (produce.requiresCommit() && isr.isUnderMinIsr() && produce.isSafeToRetry())
             produce.fail(ProduceResult.failed(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND));
@@ -255,6 +257,12 @@ final class LeaderAppends {
             produce.succeed();
         else
             await(produce);
+    }
+
+    /** Completes the writes with acks=1 that have waited only for this replica's flush, or for its lease. */
+    void completeLocal() {
+        if (!produces.isEmpty() && isCertainToLead())
+            produces.completeLocal(local.replicatedOffset());
     }
 
     private void await(PendingProduce produce) {

@@ -67,9 +67,10 @@ final class PendingProduces {
         for (PendingProduce each : removeIf(condition)) each.fail(ProduceResult.failed(error));
     }
 
-    /** Completes the requests with acks=1, which have waited only because the leader did not hold its lease. */
-    void completeLeased() {
-        removeIf(each -> !each.requiresCommit()).forEach(PendingProduce::succeed);
+    /** Completes the requests with acks=1 whose records are below an offset. */
+    void completeLocal(long offset) {
+        removeIf(each -> !each.requiresCommit() && each.requiredOffset() <= offset)
+                .forEach(PendingProduce::succeed);
     }
 
     private List<PendingProduce> removeIf(Predicate<PendingProduce> condition) {

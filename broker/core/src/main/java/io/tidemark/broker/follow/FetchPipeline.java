@@ -18,15 +18,19 @@ import java.util.Deque;
  *   no records                       none, unless it was the last in flight
  * </pre>
  *
+ * A follower that syncs its logs pipelines on a short path and in a backlog too, with two fetches: one brings more records
+ * while the disk syncs, and the other reports the end of the sync.
+ *
  * Owned by the shard.
  */
 final class FetchPipeline {
     /** Fetches that are closer together would cost more processor time than the wait that they save is worth. */
     private static final long MIN_GAP_NANOS = 4_000_000;
 
-    /** A response of this size shows a backlog, which large plain fetches copy with less delay for other topics. */
+    /** A response of this size shows a backlog, which large fetches copy with less delay for other topics. */
     static final int BACKLOG_BYTES = FetchSizer.MIN_BYTES / 2;
 
+    private static final int DEPTH_FOR_SYNCS = 2;
     private static final long PAUSE_MS = 5_000;
     private static final long NANOS_PER_MS = 1_000_000;
 
@@ -37,6 +41,8 @@ final class FetchPipeline {
     private final Deque<SentFetch> inFlight = new ArrayDeque<>();
     private long nextNumber;
     private long pausedUntilMs = Long.MIN_VALUE;
+    private long backlogUntilMs = Long.MIN_VALUE;
+    private long syncsUntilMs = Long.MIN_VALUE;
     private int extraFetches;
     private boolean isEnabled;
     private boolean hadRecords;
@@ -61,6 +67,11 @@ final class FetchPipeline {
         pausedUntilMs = clock.monotonicMs() + PAUSE_MS;
     }
 
+    /** Called when records have arrived that the follower reports only after a sync. */
+    void overlapWithSyncs() {
+        syncsUntilMs = clock.monotonicMs() + PAUSE_MS;
+    }
+
     /** Returns whether records come from a leader that has not proved to be near. */
     boolean needsRoundTripTime() {
         return isEnabled && hadRecords && (roundTrip.shortestNanos() == 0 || gapsPerRoundTrip() > 1);
@@ -68,8 +79,17 @@ final class FetchPipeline {
 
     /** Returns how many fetches may be in flight; with 1 they are plain. */
     int maxDepth() {
-        int gaps = gapsPerRoundTrip();
-        return isEnabled && gaps > 1 && clock.monotonicMs() >= pausedUntilMs ? gaps : 1;
+        long nowMs = clock.monotonicMs();
+        if (!isEnabled || nowMs < pausedUntilMs)
+            return 1;
+        if (isSpread())
+            return gapsPerRoundTrip();
+        return nowMs < syncsUntilMs ? DEPTH_FOR_SYNCS : 1;
+    }
+
+    /** Returns whether small fetches are spread over a long round trip. */
+    boolean isSpread() {
+        return gapsPerRoundTrip() > 1 && clock.monotonicMs() >= backlogUntilMs;
     }
 
     private int gapsPerRoundTrip() {
@@ -127,11 +147,11 @@ final class FetchPipeline {
     /** Adapts the number of fetches to the response that was {@link #answered} last. */
     void received(SentFetch fetch, int recordBytes) {
         if (recordBytes >= BACKLOG_BYTES)
-            pause();
+            backlogUntilMs = clock.monotonicMs() + PAUSE_MS;
         hadRecords = recordBytes > 0;
         boolean isCongested = isCongested();
         isShrinking = isCongested && !isShrinking;
-        if (isCongested || !fetch.isPipelined())
+        if (isCongested || !fetch.isPipelined() || !isSpread())
             extraFetches = 0;
         else if (hadRecords && isPrompt(fetch, recordBytes))
             extraFetches = Math.min(extraFetches + 1, gapsPerRoundTrip());

@@ -5,7 +5,7 @@ import io.tidemark.common.port.Clock;
 /**
  * Chooses the sizes of one fetcher's requests. The link is idle for one round trip between two plain fetches, so such a
  * fetch grows until it takes several round trips, its write included. It grows no further, since the shard writes it in
- * one piece, and the leader learns nothing of the follower meanwhile. Pipelined fetches do not grow.
+ * one piece, and the leader learns nothing of the follower meanwhile. Fetches that are spread over a round trip do not grow.
  * Owned by the shard.
  */
 final class FetchSizer {
@@ -50,7 +50,7 @@ final class FetchSizer {
     }
 
     /**
-     * Returns the settings for a plain fetch that is sent now.
+     * Returns the settings for a fetch that is sent now.
      *
      * @param memoryBytes the fetcher's part of the memory for growing fetches
      */
@@ -69,8 +69,8 @@ final class FetchSizer {
                 : Math.clamp(memoryBytes / MIN_BYTES, 1, Integer.MAX_VALUE);
     }
 
-    /** As {@link #next}, for one of up to {@code depth} fetches in flight. */
-    FetchSettings nextPipelined(int depth) {
+    /** As {@link #next}, for one of up to {@code depth} fetches that are spread over a round trip. */
+    FetchSettings nextSpread(int depth) {
         receivedBytes = 0;
         sentNanos = clock.monotonicNanos();
         return lane == FetchLane.LIGHT ? settings.splitOver(depth)

@@ -5,6 +5,7 @@ import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.partition.ReplicaFetching;
 import io.tidemark.replication.request.FetchPosition;
 import io.tidemark.replication.request.LeaderResponse;
 import java.nio.ByteBuffer;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -93,9 +95,19 @@ final class FollowedPartitions {
 
     /** Schedules a fetch for a partition that follows this leader and has a new position. */
     void ready(PartitionKey key, Partition partition) {
-        followed.computeIfAbsent(key, _ -> new Followed(key, partition)).partition = partition;
+        Followed each = followed.computeIfAbsent(key, _ -> new Followed(key, partition));
+        each.partition = partition;
+        if (awaitsFlush(each))
+            return;
         ready.add(key);
         onChange.run();
+    }
+
+    /** A fetch without news would take the place in the pipeline that the end of the flush needs. */
+    private static boolean awaitsFlush(Followed each) {
+        ReplicaFetching fetching = each.partition.fetching();
+        return fetching.nextFetch() == null && Objects.equals(fetching.replicated(), each.requested)
+                && fetching.throttledMs() == 0;
     }
 
     /** Removes a partition because another fetcher has it now. */
@@ -126,7 +138,7 @@ final class FollowedPartitions {
     // ---- requests
 
     /** Writes the session and its changes into the next request. */
-    void addChanges(FetchRequestData request, int maxPartitionBytes) {
+    void addChanges(FetchRequestData request, int maxPartitionBytes, boolean isPipelined) {
         if (session.isNew()) {
             ready.addAll(followed.keySet());
             toForget.clear();
@@ -135,7 +147,7 @@ final class FollowedPartitions {
         if (isAnyThrottled())
             followed.keySet().stream().filter(this::isThrottled).forEach(ready::add);
         Set<PartitionKey> returned = takeReturned();
-        session.begin(request, positions(), toForget, maxPartitionBytes);
+        session.begin(request, positions(isPipelined), toForget, maxPartitionBytes);
         ready.clear();
         toForget.clear();
         if (ready.addAll(returned))
@@ -168,7 +180,7 @@ final class FollowedPartitions {
         return returned;
     }
 
-    private Map<PartitionKey, FetchPosition> positions() {
+    private Map<PartitionKey, FetchPosition> positions(boolean isPipelined) {
         Map<PartitionKey, FetchPosition> positions = new LinkedHashMap<>();
         List<Followed> gone = new ArrayList<>();
         List<Followed> changed = new ArrayList<>();
@@ -177,13 +189,16 @@ final class FollowedPartitions {
             if (each == null)
                 continue;
             FetchPosition next = each.partition.fetching().nextFetch();
+            boolean isSyncing = next == null;
+            if (isSyncing && isPipelined)
+                next = progressOf(each);
             if (next != null && next.leader() == leader && owner.laneOf(key, each.partition) != lane) {
                 changed.add(each);
             } else if (next != null && next.leader() == leader) {
                 long heldBackMs = each.partition.fetching().throttledMs();
                 if (heldBackMs > 0)
                     suspend(each, heldBackMs);
-                else
+                else if (!isSyncing || !next.equals(each.requested))
                     addPosition(each, next, positions);
             } else if (!isFollowing(each.partition))
                 gone.add(each);
@@ -194,6 +209,18 @@ final class FollowedPartitions {
             owner.changedPace(each.partition);
         });
         return positions;
+    }
+
+    /**
+     * Returns the position of a partition whose flush is running, if the leader continues after the records that it has
+     * sent. In a new session or leader epoch it would begin at that position, so the flush must end first.
+     */
+    private @Nullable FetchPosition progressOf(Followed each) {
+        FetchPosition last = each.requested;
+        FetchPosition now = each.partition.fetching().replicated();
+        boolean continues = last != null && now != null && session.contains(each.key)
+                && now.leaderEpoch() == last.leaderEpoch() && now.fetchOffset() >= last.fetchOffset();
+        return continues ? now : null;
     }
 
     private void addPosition(Followed each, FetchPosition next, Map<PartitionKey, FetchPosition> positions) {
@@ -280,8 +307,8 @@ final class FollowedPartitions {
     }
 
     private void apply(Followed entry, FetchPosition position, LeaderResponse leaderResponse) {
-        if (leaderResponse.records().hasRemaining() && entry.partition.flushesEveryRecord())
-            pipeline.pause();
+        if (leaderResponse.records().hasRemaining() && entry.partition.isSynced())
+            pipeline.overlapWithSyncs();
         owner.received(entry.key, leaderResponse.records().remaining());
         boolean goOn = entry.partition.fetching().fetched(position, leaderResponse);
         boolean isStuck = goOn

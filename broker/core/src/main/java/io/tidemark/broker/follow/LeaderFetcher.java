@@ -179,8 +179,8 @@ final class LeaderFetcher {
             Runnable answered = roundTrip.startProbe();
             open.send(PING_VERSION, new ApiVersionsRequestData(), _ -> answered.run());
         }
-        FetchRequestData request = request(
-                depth == 1 ? sizer.next(memoryBytes) : sizer.nextPipelined(depth));
+        FetchRequestData request = request(depth > 1 && pipeline.isSpread() ? sizer.nextSpread(depth)
+                : sizer.next(memoryBytes / depth), depth > 1);
         if (session.isEmpty()) {
             session.end();
             return;
@@ -214,14 +214,14 @@ final class LeaderFetcher {
         });
     }
 
-    private FetchRequestData request(FetchSettings now) {
+    private FetchRequestData request(FetchSettings now, boolean isPipelined) {
         FetchRequestData request = new FetchRequestData()
                 .setReplicaState(new FetchRequestData.ReplicaState().setReplicaId(context.brokerId())
                         .setReplicaEpoch(epochOfLink))
                 .setMaxWaitMs(now.maxWaitMs())
                 .setMinBytes(now.minBytes())
                 .setMaxBytes(now.maxBytes());
-        partitions.addChanges(request, now.maxPartitionBytes());
+        partitions.addChanges(request, now.maxPartitionBytes(), isPipelined);
         return request;
     }
 

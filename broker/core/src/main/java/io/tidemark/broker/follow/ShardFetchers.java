@@ -82,7 +82,7 @@ public final class ShardFetchers implements FetchSchedule {
 
     @Override
     public void readyToFetch(Partition partition) {
-        FetchPosition next = partition.fetching().nextFetch();
+        FetchPosition next = partition.fetching().replicated();
         if (next == null)
             return;
         PartitionKey key = PartitionKey.of(partition.id());

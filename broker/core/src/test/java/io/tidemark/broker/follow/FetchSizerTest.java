@@ -65,8 +65,8 @@ class FetchSizerTest {
         FetchSizer bulk = sizer(FetchLane.BULK);
         copy(bulk, 70, 300);
         assertThat(bulk.maxDepth(3 * MIB)).isEqualTo(3);
-        assertThat(bulk.nextPipelined(3).maxBytes()).isEqualTo(MIB);
-        assertThat(sizer(FetchLane.LIGHT).nextPipelined(5).maxBytes()).isEqualTo(2 * MIB);
+        assertThat(bulk.nextSpread(3).maxBytes()).isEqualTo(MIB);
+        assertThat(sizer(FetchLane.LIGHT).nextSpread(5).maxBytes()).isEqualTo(2 * MIB);
     }
 
     @Test

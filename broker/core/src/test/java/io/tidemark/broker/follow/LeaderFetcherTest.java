@@ -24,9 +24,12 @@ import io.tidemark.sim.SimulatedProcess;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
@@ -307,6 +310,36 @@ class LeaderFetcherTest {
 
         assertThat(connections).isEqualTo(1 + MAX_BYTES / (2 << 20));
         assertThat(partition.log().logEndOffset()).isEqualTo(ShardFetchers.MAX_EXTRA_FETCHERS);
+    }
+
+    @Test
+    void aSyncedFollowerKeepsFetchingAndReportsOnlyWhatIsOnItsDisk() {
+        Queue<Runnable> flushes = new ArrayDeque<>();
+        store.directories().getFirst().paceBy(new DirectoryWrites() {
+            @Override
+            public Executor flushThreads(Executor shared, boolean isAwaited) {
+                return flushes::add;
+            }
+        });
+        shard.run(() -> partition.reconfigure(LogConfig.DEFAULT.with(LogConfig.Flushing.ALWAYS)));
+        flushes.remove().run();
+        isReachable = true;
+        passMs(2_000);
+        for (int offset = 0; offset < 3; offset++) {
+            shard.run(() -> answerAt(requests.getLast(), partition.log().logEndOffset()));
+            passMs(1);
+            assertThat(PipelineFields.inFlight(lastRequest())).isOne();
+            assertThat(lastRequest().topics()).as("the position stays").isEmpty();
+        }
+        assertThat(partition.log().logEndOffset()).isEqualTo(3);
+
+        flushes.remove().run();
+        passMs(1);
+        assertThat(PipelineFields.inFlight(lastRequest())).isEqualTo(2);
+        assertThat(lastRequest().topics().getFirst().partitions()).singleElement().satisfies(at -> {
+            assertThat(at.fetchOffset()).isOne();
+            assertThat(at.lastFetchedEpoch()).isEqualTo(epoch);
+        });
     }
 
     /** Answers the newest request with a record and a hint, and those that then wait on other connections. */

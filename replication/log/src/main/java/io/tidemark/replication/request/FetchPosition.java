@@ -6,8 +6,8 @@ package io.tidemark.replication.request;
  *
  * @param leader the broker to fetch from
  * @param leaderEpoch the leader epoch in which the replica follows
- * @param fetchOffset its log end offset; with {@code flush.messages=1} everything below it is flushed
- * @param lastFetchedEpoch the epoch of its last record, or {@link PartitionFetch#NO_EPOCH}
+ * @param fetchOffset the end of the records that it has replicated; a synced log has them on disk
+ * @param lastFetchedEpoch the epoch of the record before that offset, or {@link PartitionFetch#NO_EPOCH}
  * @param logStartOffset its log start offset
  * @param unverifiedOffset as in {@link FetchReader.Follower}
  */

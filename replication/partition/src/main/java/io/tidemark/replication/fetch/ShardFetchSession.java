@@ -161,9 +161,8 @@ public final class ShardFetchSession {
             return !isWatched || now.isThrottled() || now.isSearchUnfinished() || now.isBatchTooLarge();
         }
 
-        /** A follower that must flush before it reports records would never report any while more keep coming. */
         private boolean isPipelined() {
-            return limits.inFlight > 0 && (partition == null || !partition.flushesEveryRecord());
+            return limits.inFlight > 0;
         }
 
         /** Whether pipelined records have been sent that the follower has not reported. */

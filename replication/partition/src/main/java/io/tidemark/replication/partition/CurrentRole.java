@@ -380,7 +380,7 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
     }
 
     private void notifyIfReady(Follower follower) {
-        if (follower.isReady())
+        if (follower.isReceptive())
             onReadyToFetch.run();
     }
 

@@ -3,8 +3,8 @@ package io.tidemark.replication.partition;
 /** Schedules fetches for this broker's followers. Called on the shard. */
 public interface FetchSchedule {
     /**
-     * Called when {@link ReplicaFetching#nextFetch} returns a new position: the replica follows another leader, has been
-     * truncated, or has flushed what it received.
+     * Called when a follower may have a new position: it follows another leader, has been truncated, or has written or
+     * flushed records.
      */
     void readyToFetch(Partition partition);
 

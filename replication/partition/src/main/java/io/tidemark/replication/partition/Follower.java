@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A replica that follows in one leader epoch. It appends the leader's batches unchanged. Its fetch offset
- * acknowledges what it has replicated, so with {@code flush.messages=1} it flushes before it fetches again, and it
+ * acknowledges what it has replicated, so a synced log reports only flushed records, and every log
  * reports the log start offset that would survive a crash. It serves consumers below the high watermark that the
  * leader has reported. Owned by the shard.
  */
@@ -113,9 +113,14 @@ final class Follower implements PartitionRole {
         };
     }
 
-    /** Returns whether it may fetch from its leader. Starts a flush if one is needed first. */
+    /** Returns whether it can append a response of its leader. */
+    boolean isReceptive() {
+        return registration.hasLeader() && staged == null && !isWaitingForStore;
+    }
+
+    /** Returns whether it may fetch from the end of its log. Starts a flush if one is needed first. */
     boolean isReady() {
-        if (!registration.hasLeader() || staged != null || isWaitingForStore)
+        if (!isReceptive())
             return false;
         if (local.replicatedOffset() == local.log().logEndOffset())
             return true;
@@ -123,12 +128,23 @@ final class Follower implements PartitionRole {
         return false;
     }
 
+    /** Returns the position after the records that it has replicated, or null if it is not receptive. */
     @Nullable
-    FetchPosition nextFetch() {
+    FetchPosition replicated() {
+        return positionAt(local.replicatedOffset());
+    }
+
+    /** Returns the position that the next response must continue, or null if it is not receptive. */
+    @Nullable
+    FetchPosition logEnd() {
+        return positionAt(local.log().logEndOffset());
+    }
+
+    private @Nullable FetchPosition positionAt(long offset) {
         PartitionLog log = local.log();
-        return !isReady() ? null
-                : new FetchPosition(registration.leader(), registration.leaderEpoch(), log.logEndOffset(),
-                        log.epochOfLastRecord(), log.durableLogStartOffset(), unverifiedOffset());
+        return !isReceptive() ? null
+                : new FetchPosition(registration.leader(), registration.leaderEpoch(), offset,
+                        log.epochBefore(offset), log.durableLogStartOffset(), unverifiedOffset());
     }
 
     /**

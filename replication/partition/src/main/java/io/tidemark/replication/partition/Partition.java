@@ -136,8 +136,8 @@ public final class Partition {
     }
 
     /** Returns whether a replica counts only as far as it has flushed ({@code flush.messages=1}). */
-    public boolean flushesEveryRecord() {
-        return local.log().config().flushing().messages() == 1;
+    public boolean isSynced() {
+        return local.isSynced();
     }
 
     /** The progress of its followers; empty unless it leads. */

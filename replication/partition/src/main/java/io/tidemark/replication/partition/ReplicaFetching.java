@@ -29,20 +29,39 @@ public final class ReplicaFetching {
         this.tieredRestart = tieredRestart;
     }
 
-    /** Returns the next position to fetch, or null until {@link FetchSchedule#readyToFetch} is called. */
+    /**
+     * Returns the position at the end of the log, once all of the log counts as replicated. Otherwise returns null until
+     * {@link FetchSchedule#readyToFetch} is called.
+     */
     public @Nullable FetchPosition nextFetch() {
-        shard.requireOwner(local.id());
-        return role.get() instanceof Follower follower && !local.log().isOffline() && !jobs.isLogHeld()
-                ? follower.nextFetch()
-                : null;
+        Follower follower = follower();
+        return follower != null && follower.isReady() ? follower.logEnd() : null;
     }
 
-    /** As {@link #nextFetch}, after writing the batches of an earlier response in this turn. */
+    /**
+     * As {@link #nextFetch}, but while a flush runs it returns the position after the flushed records. Only a leader that
+     * continues after the records that it has sent may get that position, since any other would send them again.
+     */
+    public @Nullable FetchPosition replicated() {
+        Follower follower = follower();
+        return follower == null ? null : follower.replicated();
+    }
+
+    /** Writes the batches of an earlier response in this turn, and returns the position that the next must continue. */
     public @Nullable FetchPosition writeStaged() {
         shard.requireOwner(local.id());
         if (role.get() instanceof Follower follower)
             role.guarded(follower::endTurn);
-        return nextFetch();
+        Follower follower = follower();
+        return follower == null ? null : follower.logEnd();
+    }
+
+    /** Returns the follower, unless the replica has another role or its log cannot be used now. */
+    private @Nullable Follower follower() {
+        shard.requireOwner(local.id());
+        return role.get() instanceof Follower follower && !local.log().isOffline() && !jobs.isLogHeld()
+                ? follower
+                : null;
     }
 
     /** Returns for how many milliseconds its disk or the throttle suspends its fetches, or 0. */

@@ -65,7 +65,7 @@ class FollowerTest {
     }
 
     @Test
-    void withFlushMessages1FollowerFlushesBeforeItFetchesAgain() {
+    void aSyncedFollowerReportsOnlyWhatItHasFlushed() {
         it = new OneReplica(LogConfig.DEFAULT.with(Flushing.ALWAYS), 2);
         it.follow(2, 1);
         FetchPosition position = next();
@@ -74,10 +74,11 @@ class FollowerTest {
                         .isFalse());
         while (it.log.logEndOffset() == 0) step();
         assertThat(it.shard.call(it.partition.fetching()::nextFetch)).isNull();
-        assertThat(it.timesReady).isEqualTo(1);
+        assertThat(it.shard.call(it.partition.fetching()::replicated)).isEqualTo(position);
+        int timesReady = it.timesReady;
         it.passMs(0);
         assertThat(it.log.recoveryPoint()).isEqualTo(1);
-        assertThat(it.timesReady).isEqualTo(2);
+        assertThat(it.timesReady).isEqualTo(timesReady + 1);
         assertThat(next().fetchOffset()).isEqualTo(1);
     }
 

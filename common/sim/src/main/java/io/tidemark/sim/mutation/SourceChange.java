@@ -2,7 +2,6 @@ package io.tidemark.sim.mutation;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -16,11 +15,16 @@ import java.util.stream.Stream;
 public record SourceChange(String type, Map<String, String> replacements) {
     private static final String PRODUCT = "io.tidemark.";
 
-    /** Returns the source file with the bug. */
+    /**
+     * Returns the source file with the bug.
+     *
+     * @throws IllegalStateException if the file is missing, or does not contain an original text exactly once
+     */
     String source() throws IOException {
-        String source = Files.readString(sourceFile());
+        Path file = sourceFile();
+        String source = Files.readString(file);
         for (Map.Entry<String, String> each : replacements.entrySet())
-            source = replace(source, each.getKey(), each.getValue());
+            source = replace(file, source, each.getKey(), each.getValue());
         return source;
     }
 
@@ -31,14 +35,16 @@ public record SourceChange(String type, Map<String, String> replacements) {
                 .list(Path.of(System.getProperty("tidemark.root", "../.."), folder))) {
             return modules
                     .map(each -> each.resolve("src/main/java").resolve(type.replace('.', '/') + ".java"))
-                    .filter(Files::exists).findAny().orElseThrow(() -> new NoSuchFileException(type));
+                    .filter(Files::exists).findAny()
+                    .orElseThrow(() -> new IllegalStateException("No module has the source of " + type));
         }
     }
 
-    private String replace(String source, String from, String to) {
+    private static String replace(Path file, String source, String from, String to) {
         int at = source.indexOf(from);
         if (at < 0 || source.indexOf(from, at + 1) >= 0)
-            throw new IllegalStateException(type + " must contain this once: " + from);
+            throw new IllegalStateException(
+                    file + (at < 0 ? " does not contain: " : " contains more than once: ") + from);
         return source.replace(from, to);
     }
 }

@@ -46,7 +46,7 @@ public final class FaultCluster implements AutoCloseable {
                 List.of(),
                 workloads, Set.of(), Long.getLong("seed", System.nanoTime()),
                 Integer.getInteger("shards"),
-                Map.of());
+                null, Map.of());
         FaultRun run = FaultRun.create(options, Set.of(equipment), RUNS);
         try {
             Assumptions.assumeTrue(run.options().missing().isEmpty(),
@@ -63,7 +63,7 @@ public final class FaultCluster implements AutoCloseable {
     public static FaultCluster createInNamespaces(List<FaultWorkload> workloads, long seed) throws Exception {
         return new FaultCluster(FaultRun.create(
                 new RunOptions(NodeSoftware.BUILT, Platform.NAMESPACES, NODES, Duration.ZERO, List.of(),
-                        workloads, Set.of(), seed, Integer.getInteger("shards"), Map.of()),
+                        workloads, Set.of(), seed, Integer.getInteger("shards"), null, Map.of()),
                 Set.of(Equipment.PACKET_FILTER), RUNS));
     }
 

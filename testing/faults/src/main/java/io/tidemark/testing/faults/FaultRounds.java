@@ -60,7 +60,7 @@ final class FaultRounds {
                 if (possible.isEmpty())
                     continue;
                 String problem = possible.stream().map(Planned::kind)
-                        .anyMatch(each -> each.damagesData() || each.losesRack())
+                        .anyMatch(each -> each.damagesData() || each.comesAlone())
                                 ? bed.health().await(ClusterHealth.RECOVERS_WITHIN)
                                 : null;
                 if (problem != null) {
@@ -110,7 +110,9 @@ final class FaultRounds {
         planned.fault().inject(bed);
         injected.add(planned.kind());
         Optional<String> finding = planned.fault() instanceof LostRack lost ? racks.whileAway(lost.rack())
-                : Optional.empty();
+                : planned.fault().check(bed);
+        if (finding.isPresent())
+            log.event(finding.get());
         Pause.ms(planned.lastsMs());
         planned.fault().heal(bed);
         log.end(number, planned.fault());

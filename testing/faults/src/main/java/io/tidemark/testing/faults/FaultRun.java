@@ -88,7 +88,8 @@ final class FaultRun implements AutoCloseable {
         RunLog log = new RunLog(directory);
         try {
             return new FaultRun(options, directory, log, Machines.create(directory.nodes(),
-                    new MachinePlan(options.platform(), options.software(), options.layout(),
+                    new MachinePlan(options.platform(), options.volumeType(), options.software(),
+                            options.layout(),
                             options.shardsOfNodes(), RunSettings.of(options),
                             equipment,
                             options.hasObjectStore(), options.isCombined())));

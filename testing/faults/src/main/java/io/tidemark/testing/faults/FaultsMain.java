@@ -1,8 +1,10 @@
 package io.tidemark.testing.faults;
 
+import io.tidemark.testing.cluster.LoopImages.VolumeType;
 import io.tidemark.testing.cluster.PhaseReport;
 import io.tidemark.testing.faults.injection.FaultKind;
 import io.tidemark.testing.faults.machine.ClusterLayout;
+import io.tidemark.testing.faults.machine.Equipment;
 import io.tidemark.testing.faults.machine.FaultWorkload;
 import io.tidemark.testing.faults.machine.NodeSoftware;
 import io.tidemark.testing.faults.machine.Platform;
@@ -57,10 +59,10 @@ final class FaultsMain implements Callable<Integer> {
     @Option(names = "--shards", paramLabel = "N", description = "The shards of each node; by default the seed gives each node 1 or 4.")
     private @Nullable Integer shards;
 
-    @Option(names = "--faults", split = ",", paramLabel = "NAME", description = "The kinds of faults; by default all but power, upgrade and the losses of a rack that the machines support. With --load saturating also: none.")
+    @Option(names = "--faults", split = ",", paramLabel = "NAME", description = "The kinds of faults; by default all but upgrade and the losses of a rack that the machines support. With --load saturating also: none.")
     private List<String> faults = List.of();
 
-    @Option(names = "--workload", split = ",", paramLabel = "NAME", description = "Of plain, idempotent, transactions, assign, subscribe, topics, consumer, share, compacted and tiered; all by default. --racks excludes topics.")
+    @Option(names = "--workload", split = ",", paramLabel = "NAME", description = "Of plain, acks-one, idempotent, transactions, assign, subscribe, topics, consumer, share, compacted and tiered; all by default. --racks excludes topics.")
     private List<String> workloads = List.of();
 
     @Option(names = "--load", paramLabel = "usual|saturating", defaultValue = "usual", description = "saturating adds librdkafka writers that do not wait for answers. They first run for up to a minute without faults, in which no replica may leave an ISR, no broker be fenced, no leader change and no record be stored twice.")
@@ -68,6 +70,9 @@ final class FaultsMain implements Callable<Integer> {
 
     @Option(names = "--profile", paramLabel = "cloud", description = "Gives each node a volume of 125 MiB/s and 3,000 operations a second, fsyncs of 5 ms, round trips of 2 ms to the others, and 1 GiB of memory. Runs in network namespaces.")
     private @Nullable String profile;
+
+    @Option(names = "--file-system", paramLabel = "ext4|xfs", description = "Gives each node a volume with this file system, and runs in network namespaces. Without it, faults of disks use ext4 there.")
+    private @Nullable String fileSystem;
 
     @Option(names = "--registry", description = "Also registers, deletes and reads schemas on all nodes at once.")
     private boolean hasRegistry;
@@ -134,7 +139,7 @@ final class FaultsMain implements Callable<Integer> {
                         (failure, _) -> explain(failure, failure.getCommandLine().getErr()))
                 .setExecutionExceptionHandler((failure, line, _) -> explain(failure, line.getErr()));
         command.getCommandSpec().usageMessage().footer(Arrays.stream(FaultKind.values())
-                .map(each -> "  %-14s %s".formatted(each.option(), each.about())).toArray(String[]::new))
+                .map(each -> "  %-17s %s".formatted(each.option(), each.about())).toArray(String[]::new))
                 .footerHeading("%nFaults:%n");
         return command;
     }
@@ -152,6 +157,7 @@ final class FaultsMain implements Callable<Integer> {
     public Integer call() throws Exception {
         validateLoad();
         validateRacks();
+        validateVolumes();
         validate();
         long chosenSeed = seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed;
         List<NodeSoftware> contenders = new ArrayList<>(List.of(new NodeSoftware(Product.TIDEMARK,
@@ -163,7 +169,7 @@ final class FaultsMain implements Callable<Integer> {
             results.add(
                     run(new RunOptions(each, platform(), layout(),
                             Duration.ofMillis((long) (minutes * 60_000)),
-                            kinds(), workloads(), extras(), chosenSeed, shards, Map.of())));
+                            kinds(), workloads(), extras(), chosenSeed, shards, volumeType(), Map.of())));
         PhaseReport.STDERR.begin("writing the report");
         System.out.println("Report: " + RunResult.report(results));
         return results.getFirst().verdict().broken() == 0 ? 0 : 1;
@@ -208,6 +214,22 @@ final class FaultsMain implements Callable<Integer> {
                 "--faults none needs --load saturating, and excludes other faults and --upgrade-from");
     }
 
+    private void validateVolumes() {
+        require(volumeType() == null || !inContainers,
+                "--file-system excludes --containers, which have no loop devices");
+        require(volumeType() != VolumeType.XFS || profile == null,
+                "--file-system xfs excludes --profile, whose volumes have ext4");
+    }
+
+    private @Nullable VolumeType volumeType() {
+        if (fileSystem == null)
+            return null;
+        return Arrays.stream(VolumeType.values()).filter(each -> each.name().equalsIgnoreCase(fileSystem))
+                .findFirst()
+                .orElseThrow(
+                        () -> new ParameterException(spec.commandLine(), "--file-system is ext4 or xfs"));
+    }
+
     private void validateRacks() {
         if (!hasRacks) {
             kinds().forEach(
@@ -246,7 +268,7 @@ final class FaultsMain implements Callable<Integer> {
         boolean needsLoopDevices = !faults.isEmpty()
                 && kinds().stream().flatMap(each -> each.equipment().stream())
                         .anyMatch(each -> Platform.CONTAINERS.lacks(each).isPresent());
-        if (inNamespaces || isSteady || against != null || needsLoopDevices)
+        if (inNamespaces || isSteady || against != null || fileSystem != null || needsLoopDevices)
             return Platform.NAMESPACES;
         PhaseReport.STDERR.begin("looking for a Docker engine");
         Platform available = Platform.available();
@@ -260,6 +282,8 @@ final class FaultsMain implements Callable<Integer> {
             RunOptions options = run.options();
             if (!faults.isEmpty() && !options.missing().isEmpty())
                 throw new IOException(String.join("; ", options.missing().values()));
+            if (fileSystem != null && options.missing().containsKey(Equipment.DISKS))
+                throw new IOException(options.missing().get(Equipment.DISKS));
             options.leftOut().forEach(each -> System.err.println("Left out: " + each));
             require(options.faults().isEmpty() || options.faults().stream().anyMatch(options::isPossible),
                     "These nodes can have none of the faults");
@@ -316,6 +340,8 @@ final class FaultsMain implements Callable<Integer> {
     private boolean runsByDefault(FaultWorkload workload) {
         return switch (workload) {
             case TIERED -> against == null;
+            // Kafka and earlier releases may lose its records.
+            case ACKS_ONE -> against == null && upgradeFrom == null;
             // It keeps a tenth of the topics that it creates, so its load is not steady. It ignores racks.
             case TOPICS -> !isSteady && !hasRacks;
             default -> true;

@@ -13,7 +13,7 @@ import java.util.Random;
 /**
  * The rounds of a run, as a function of its seed: how often {@link #next} is called, and when, changes none of them.
  * Each kind comes once before any comes again. A round has one fault as often as several, and at most one that may
- * damage data. The loss of a rack has a round to itself, since writes must go on meanwhile.
+ * damage data. A fault during which writes must go on, such as the loss of a rack, has a round to itself.
  */
 final class RoundSchedule {
     private static final int MOST_AT_ONCE = 4;
@@ -61,14 +61,14 @@ final class RoundSchedule {
         boolean isDamaging = false;
         for (Iterator<FaultKind> each = next.iterator(); each.hasNext() && faults.size() < count;) {
             FaultKind kind = each.next();
-            if ((isDamaging && kind.damagesData()) || (kind.losesRack() && !faults.isEmpty()))
+            if ((isDamaging && kind.damagesData()) || (kind.comesAlone() && !faults.isEmpty()))
                 continue;
             isDamaging |= kind.damagesData();
             each.remove();
             owesUpgrade &= kind != FaultKind.UPGRADE;
             faults.add(new Planned(kind, faults.isEmpty() ? 0 : random.nextInt(LATEST_BEGIN_MS),
                     between(SHORTEST_MS, LONGEST_MS), kind.choose(choices)));
-            if (kind.losesRack())
+            if (kind.comesAlone())
                 break;
         }
         return new Round(++rounds, faults, between(SHORTEST_QUIET_MS, LONGEST_QUIET_MS));

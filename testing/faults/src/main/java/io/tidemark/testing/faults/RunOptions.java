@@ -1,5 +1,6 @@
 package io.tidemark.testing.faults;
 
+import io.tidemark.testing.cluster.LoopImages.VolumeType;
 import io.tidemark.testing.faults.injection.FaultKind;
 import io.tidemark.testing.faults.machine.ClusterLayout;
 import io.tidemark.testing.faults.machine.Equipment;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,12 +29,13 @@ import org.jspecify.annotations.Nullable;
  * @param faults the kinds that are planned; those that are not {@link #isPossible} are left out of the rounds
  * @param workloads the workloads, each of which gets a process
  * @param shards the shards of each node; null to let the seed choose
+ * @param volumeType the file system of the nodes' volumes, if one was asked for
  * @param missing what the machines lack, each with the reason; known once they exist
  */
 record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout, Duration duration,
         List<FaultKind> faults,
         List<FaultWorkload> workloads, Set<ExtraWorkload> extras, long seed,
-        @Nullable Integer shards,
+        @Nullable Integer shards, @Nullable VolumeType volumeType,
         Map<Equipment, String> missing) {
     private static final int SEVERAL_SHARDS = 4;
 
@@ -66,7 +69,7 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
 
     RunOptions withMissing(Map<Equipment, String> lacking) {
         return new RunOptions(software, platform, layout, duration, faults, workloads, extras, seed, shards,
-                lacking);
+                volumeType, lacking);
     }
 
     /** The shards of each node. By default each has 1 or 4, by one bit of the seed; no random number is drawn. */
@@ -95,6 +98,8 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
     private Optional<String> whyNot(FaultKind kind) {
         if (product() == Product.KAFKA && !kind.isForKafka())
             return Optional.of("Kafka's nodes cannot have them");
+        if (kind.cutsPower() && !software.hasDurableDefaults())
+            return Optional.of("Kafka and earlier releases do not sync by default");
         if (kind == FaultKind.STORE && !hasObjectStore())
             return Optional.of("The run lacks the workload tiered");
         return kind.equipment().stream()
@@ -128,6 +133,7 @@ record RunOptions(NodeSoftware software, Platform platform, ClusterLayout layout
                 + (layout.hasRacks() ? " --racks" : " --nodes " + nodes()) + faultsOption()
                 + " --workload " + String.join(",", named) + " --seed " + seed + " "
                 + platform.option()
+                + (volumeType == null ? "" : " --file-system " + volumeType.name().toLowerCase(Locale.ROOT))
                 + (isCombined() ? " --combined" : "")
                 + extras.stream().sorted().map(each -> " " + each.option()).collect(Collectors.joining())
                 + (shards == null ? "" : " --shards " + shards)

@@ -1,12 +1,11 @@
 package io.tidemark.testing.faults;
 
 import io.tidemark.testing.faults.client.HttpRecordsClient;
-import io.tidemark.testing.faults.injection.FaultKind;
 import io.tidemark.testing.faults.machine.Machines;
 import io.tidemark.testing.faults.saturation.SaturatingLoad;
 import io.tidemark.testing.faults.steady.UsageWatch;
 
-/** The lines of each node's properties file that a run needs. */
+/** The lines of each node's properties file that a run needs. Syncs and acks keep their defaults, which are under test. */
 final class RunSettings {
     /**
      * Segments close soon, so that there are some to damage. Only the clients' own requests create topics: a broker
@@ -42,8 +41,6 @@ final class RunSettings {
     private RunSettings() {}
 
     static String of(RunOptions options) {
-        boolean needsFlush = options.faults().stream().filter(options::isPossible)
-                .anyMatch(FaultKind::needsFlush);
         boolean needsHttpRecords = options.has(ExtraWorkload.SCHEDULES)
                 || options.has(ExtraWorkload.ORDERED_QUEUE);
         boolean needsHttp = needsHttpRecords || options.has(ExtraWorkload.REGISTRY) || options.isCombined();
@@ -51,7 +48,6 @@ final class RunSettings {
                 + (needsHttp ? Machines.HTTP_SETTINGS : "")
                 + (needsHttpRecords ? HttpRecordsClient.SETTINGS : "")
                 + (options.isSteady() ? UsageWatch.SETTINGS : "")
-                + (options.has(ExtraWorkload.SATURATION) ? SaturatingLoad.SETTINGS : "")
-                + (needsFlush ? "log.flush.interval.messages=1\n" : "");
+                + (options.has(ExtraWorkload.SATURATION) ? SaturatingLoad.SETTINGS : "");
     }
 }

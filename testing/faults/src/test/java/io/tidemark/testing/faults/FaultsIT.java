@@ -41,7 +41,7 @@ class FaultsIT {
                 DURATION,
                 RunOptions.usualFaults(NODES), workloads(seed), Set.of(ExtraWorkload.REGISTRY), seed,
                 Integer.getInteger("shards"),
-                Map.of());
+                null, Map.of());
 
         try (FaultRun run = FaultRun.create(options, options.equipment(), FaultCluster.RUNS)) {
             String command = run.options().command();

@@ -48,6 +48,17 @@ class FaultsMainTest {
         assertThat(err.toString()).hasLineCount(1).startsWith("faults: " + message);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --file-system zfs                 | --file-system is ext4 or xfs
+            --file-system ext4 --containers   | --file-system excludes --containers
+            --file-system xfs --profile cloud | --file-system xfs excludes --profile
+            """)
+    void aFileSystemThatTheRunCannotHaveGetsOneLine(String arguments, String message) {
+        assertThat(command.execute(arguments.split(" ", -1))).isEqualTo(2);
+        assertThat(err.toString()).hasLineCount(1).startsWith("faults: " + message);
+    }
+
     @Test
     void aMisspeltFaultGetsOneLineWithTheKnownOnes() {
         assertThat(command.execute("--containers", "--faults", "kil")).isEqualTo(2);

@@ -26,7 +26,7 @@ class RacksIT {
         RunOptions options = new RunOptions(NodeSoftware.BUILT, FaultCluster.assumePlatform(),
                 ClusterLayout.RACKS, DURATION, RunOptions.usualFaults(ClusterLayout.RACKS), WORKLOADS,
                 Set.of(), Long.getLong("seed", System.nanoTime()), Integer.getInteger("shards"),
-                Map.of());
+                null, Map.of());
 
         try (FaultRun run = FaultRun.create(options, options.equipment(), FaultCluster.RUNS)) {
             System.out.println("Repeat it with: " + run.options().command());

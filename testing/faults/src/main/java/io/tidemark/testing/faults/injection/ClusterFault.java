@@ -16,6 +16,11 @@ public interface ClusterFault {
     /** Injects the fault, and returns once it has taken effect. */
     void inject(TestBed bed) throws Exception;
 
+    /** Waits for what the cluster must do while the fault lasts, and returns the promise that it has broken, if any. */
+    default Optional<String> check(TestBed bed) throws IOException, InterruptedException {
+        return Optional.empty();
+    }
+
     /** Removes the fault. */
     void heal(TestBed bed) throws Exception;
 }

@@ -40,10 +40,12 @@ public enum FaultKind {
             Trait.DISK, Trait.FREEZE),
     DISK_STALL_ALL("writes to all disks block", choices -> new StalledDisks(choices.shuffledNodes()),
             Trait.DISK, Trait.FREEZE),
-    POWER("power failure of some nodes; all flush each record then",
-            choices -> new PowerFailure(choices.random().nextBoolean() ? choices.shuffledNodes()
-                    : choices.majority()),
-            Trait.DISK, Trait.POWER, Trait.FLUSH),
+    POWER("power failure of one node, of a majority, or of all", PowerFailure::choose, Trait.DISK,
+            Trait.POWER, Trait.DAMAGE),
+    BLACKOUT("power failure of all nodes at once", choices -> new PowerFailure(choices.shuffledNodes()),
+            Trait.DISK, Trait.POWER, Trait.DAMAGE),
+    BLACKOUT_ONE_DOWN("the same; one node stays down until the others serve", PartialReturn::choose,
+            Trait.DISK, Trait.POWER, Trait.DAMAGE, Trait.ALONE),
     FLIP("a bit flips in a closed segment of one node",
             choices -> DamagedSegment.choose(Damage.FLIPPED_BIT, choices), Trait.DAMAGE, Trait.REPAIR),
     TRUNCATE("a closed segment of one node loses its end",
@@ -86,10 +88,10 @@ public enum FaultKind {
         DELAY,
         /** Needs an object store that can fail. */
         STORE,
-        /** Loses or damages data of one node, so it must not overlap with another one that does. */
+        /** Loses or damages data on a disk, so it must not overlap with another one that does. */
         DAMAGE,
-        /** The product only promises to survive it if each record is flushed before it is acknowledged. */
-        FLUSH,
+        /** The cluster must serve while it lasts, which another fault could prevent. */
+        ALONE,
         /** Leaves damage that replicas repair by themselves, which Kafka's do not. */
         REPAIR,
         /** Uses what only Tidemark has. */
@@ -118,7 +120,7 @@ public enum FaultKind {
 
     /** Whether it belongs to a run without racks that names no kinds. */
     public boolean isUsual() {
-        return !needsFlush() && !losesRack() && this != UPGRADE;
+        return !losesRack() && this != UPGRADE;
     }
 
     /** Whether it is a {@link LostRack}, which only a run with racks can have. */
@@ -131,9 +133,14 @@ public enum FaultKind {
         return traits.contains(Trait.DAMAGE);
     }
 
-    /** Whether acknowledged records survive it only if they are flushed before. */
-    public boolean needsFlush() {
-        return traits.contains(Trait.FLUSH);
+    /** Whether it needs a round to itself, since the cluster must serve while it lasts. */
+    public boolean comesAlone() {
+        return losesRack() || traits.contains(Trait.ALONE);
+    }
+
+    /** Whether nodes lose what they have not synced. */
+    public boolean cutsPower() {
+        return traits.contains(Trait.POWER);
     }
 
     /** Whether Apache Kafka's nodes can be subjected to it. */
@@ -155,7 +162,7 @@ public enum FaultKind {
                 case DELAY -> equipment.add(Equipment.PACKET_DELAY);
                 case STORE -> equipment.add(Equipment.STORE_SWITCH);
                 case POWER -> equipment.add(Equipment.POWER_SWITCH);
-                case DAMAGE, FLUSH, RACK, REPAIR, TIDEMARK -> {
+                case ALONE, DAMAGE, RACK, REPAIR, TIDEMARK -> {
                     // They need nothing on the machines.
                 }
             }

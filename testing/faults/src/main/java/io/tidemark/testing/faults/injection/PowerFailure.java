@@ -4,6 +4,14 @@ import java.util.List;
 
 /** Cuts the power of nodes at the same moment: they end, and their disks lose what was not synced. */
 record PowerFailure(List<Integer> nodes) implements ClusterFault {
+    static PowerFailure choose(Choices choices) {
+        return new PowerFailure(switch (choices.between(0, 2)) {
+            case 0 -> List.of(choices.node());
+            case 1 -> choices.majority();
+            default -> choices.shuffledNodes();
+        });
+    }
+
     @Override
     public void inject(TestBed bed) throws Exception {
         bed.nodes().holdDown(nodes, running -> bed.machines().disks().cutPower(nodes,

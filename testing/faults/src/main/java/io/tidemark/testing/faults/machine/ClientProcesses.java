@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,11 +95,25 @@ public final class ClientProcesses implements AutoCloseable {
      *
      * @return the workloads that have made none within {@code patience}
      */
-    public synchronized List<String> awaitProgress(Duration patience)
+    public List<String> awaitProgress(Duration patience) throws IOException, InterruptedException {
+        return awaitProgress(_ -> true, patience);
+    }
+
+    /** Waits for the progress of some workloads, as long as a recovery may take. Returns a sentence if one makes none. */
+    public Optional<String> awaitService(Predicate<FaultWorkload> isAwaited)
+            throws IOException, InterruptedException {
+        List<String> idle = awaitProgress(isAwaited, ClusterHealth.RECOVERS_WITHIN);
+        return idle.isEmpty() ? Optional.empty()
+                : Optional.of("the workloads " + idle + " have made no progress within "
+                        + ClusterHealth.RECOVERS_WITHIN.toSeconds() + " s; see clients.txt");
+    }
+
+    private synchronized List<String> awaitProgress(Predicate<FaultWorkload> isAwaited, Duration patience)
             throws IOException, InterruptedException {
         long end = System.nanoTime() + patience.toNanos();
         String idle = machines.shell(firstMachine(), SIZES,
-                parts.stream().map(each -> each.history).toArray());
+                parts.stream().filter(each -> isAwaited.test(each.workload)).map(each -> each.history)
+                        .toArray());
         while (!idle.isEmpty() && System.nanoTime() < end) {
             Pause.ms(POLL_MS);
             idle = machines.shell(firstMachine(), IDLE, idle.lines().toArray());
@@ -130,6 +146,8 @@ public final class ClientProcesses implements AutoCloseable {
     private ServerProcess launch(FaultWorkload workload, int machine, String name) throws IOException {
         List<String> words = new ArrayList<>(List.of("client", "--workload", workload.clients(), "--clients",
                 String.valueOf(workload.clientCount()), "--name", name, "--seed", String.valueOf(seed)));
+        if (workload == FaultWorkload.ACKS_ONE)
+            words.addAll(List.of("--acks", "1"));
         if (schema != null)
             words.addAll(List.of("--schema", schema.toString()));
         ClusterEndpoint cluster = workload == FaultWorkload.MIRRORED ? machines.peer().endpoint()

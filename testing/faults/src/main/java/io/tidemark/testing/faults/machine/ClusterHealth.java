@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
@@ -39,6 +40,28 @@ public final class ClusterHealth {
             if (problem == null || System.nanoTime() > end)
                 return problem;
             Pause.ms(POLL_MS);
+        }
+    }
+
+    /** Waits until the other brokers can take writes with acks=all. Returns why they cannot after {@code patience}. */
+    public Optional<String> awaitWritableWithout(List<Integer> lost, Duration patience)
+            throws InterruptedException {
+        long end = System.nanoTime() + patience.toNanos();
+        Optional<String> problem = problemWithout(lost);
+        while (problem.isPresent() && System.nanoTime() < end) {
+            Pause.ms(POLL_MS);
+            problem = problemWithout(lost);
+        }
+        return problem.map(each -> "after " + patience.toSeconds() + " s " + each);
+    }
+
+    private Optional<String> problemWithout(List<Integer> lost) {
+        int broker = machines.layout().brokers().stream().filter(each -> !lost.contains(each)).findFirst()
+                .orElseThrow();
+        try {
+            return ReportedCluster.read(machines.endpoint(), broker).writableWithout(lost);
+        } catch (IOException e) {
+            return Optional.of("node " + broker + " does not answer: " + e);
         }
     }
 

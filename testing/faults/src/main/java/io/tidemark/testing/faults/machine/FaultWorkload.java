@@ -10,6 +10,8 @@ import java.util.Locale;
 public enum FaultWorkload {
     /** Sends records without idempotence. */
     PLAIN(ClientWorkload.PLAIN),
+    /** The same with acks=1. */
+    ACKS_ONE(ClientWorkload.PLAIN),
     /** Sends records with idempotence. */
     IDEMPOTENT(ClientWorkload.IDEMPOTENT),
     /** Sends, reads and commits offsets in transactions. */
@@ -48,7 +50,7 @@ public enum FaultWorkload {
 
     /** Its name on the command line. */
     public String option() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** The workload of its process. */
@@ -83,7 +85,7 @@ public enum FaultWorkload {
             case ASSIGN, SUBSCRIBE, CONSUMER, SHARE -> {
                 // Readers use all.
             }
-            case PLAIN, IDEMPOTENT, TOPICS ->
+            case PLAIN, ACKS_ONE, IDEMPOTENT, TOPICS ->
                 names.removeAll(List.of(FaultTopics.COMPACTED, FaultTopics.COMBINED, FaultTopics.MIRRORED));
             case TRANSACTIONS -> names.removeAll(List.of(FaultTopics.COMPACTED, FaultTopics.MIRRORED));
             case COMPACTED -> names.retainAll(List.of(FaultTopics.COMPACTED));

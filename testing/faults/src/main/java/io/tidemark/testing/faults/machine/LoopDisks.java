@@ -1,14 +1,16 @@
 package io.tidemark.testing.faults.machine;
 
 import io.tidemark.testing.cluster.LoopImages;
+import io.tidemark.testing.cluster.LoopImages.VolumeType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
-/** An ext4 file system on a loop device for each node. A failed one answers every operation with an I/O error. */
+/** A file system on a loop device for each node. A failed one answers every operation with an I/O error. */
 final class LoopDisks extends NodeDisks {
     private final LoopImages images;
     /** Has a node once for each stall of its disk that has not been resumed. */
@@ -23,13 +25,14 @@ final class LoopDisks extends NodeDisks {
     }
 
     /** @throws IOException if this machine does not support it, with the reason */
-    static LoopDisks create(Hosts hosts, Path directory, int nodes) throws IOException {
+    static LoopDisks create(Hosts hosts, Path directory, int nodes, VolumeType type) throws IOException {
         List<String> whyNot = new ArrayList<>();
-        LoopImages images = LoopImages.make(directory, nodes, MEGABYTES, whyNot);
+        LoopImages images = LoopImages.make(directory, type, nodes, MEGABYTES, whyNot);
         if (whyNot.isEmpty())
             return new LoopDisks(hosts, images);
         images.close();
-        throw new IOException("Faults of disks need root, loop devices, ext4 and perl: " + whyNot.getFirst());
+        throw new IOException("Faults of disks need root, loop devices, perl and mkfs."
+                + type.name().toLowerCase(Locale.ROOT) + ": " + whyNot.getFirst());
     }
 
     @Override

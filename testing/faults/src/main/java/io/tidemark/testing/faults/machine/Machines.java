@@ -2,6 +2,7 @@ package io.tidemark.testing.faults.machine;
 
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.DirectoryTree;
+import io.tidemark.testing.cluster.LoopImages.VolumeType;
 import io.tidemark.testing.cluster.PhaseReport;
 import io.tidemark.testing.cluster.ServerCluster;
 import io.tidemark.testing.cluster.ServerProcess;
@@ -80,7 +81,8 @@ public final class Machines implements AutoCloseable {
      */
     public static Machines create(Path directory, MachinePlan plan) throws Exception {
         Hosts hosts = plan.platform().create(directory, plan.nodes(), plan.nodes() + CLIENT_MACHINES,
-                plan.equipment().contains(Equipment.DISKS));
+                plan.equipment().contains(Equipment.DISKS),
+                Objects.requireNonNullElse(plan.volumeType(), VolumeType.EXT4));
         try {
             PhaseReport.STDERR.begin("preparing the machines for the faults");
             return new Machines(directory, plan, hosts);

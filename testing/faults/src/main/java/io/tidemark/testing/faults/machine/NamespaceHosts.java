@@ -1,6 +1,7 @@
 package io.tidemark.testing.faults.machine;
 
 import io.tidemark.testing.cluster.DirectoryTree;
+import io.tidemark.testing.cluster.LoopImages.VolumeType;
 import io.tidemark.testing.cluster.Namespaces;
 import io.tidemark.testing.cluster.PhaseReport;
 import io.tidemark.testing.cluster.Removal;
@@ -22,27 +23,31 @@ final class NamespaceHosts implements Hosts {
 
     private final Path directory;
     private final int nodes;
+    private final VolumeType volumeType;
     private final Namespaces namespaces;
     private final Removal removal;
     private @Nullable CloudMachines cloud;
     private @Nullable String limits;
 
-    private NamespaceHosts(Path directory, int nodes, Namespaces namespaces, Removal removal) {
+    private NamespaceHosts(Path directory, int nodes, VolumeType volumeType, Namespaces namespaces,
+            Removal removal) {
         this.directory = directory;
         this.nodes = nodes;
+        this.volumeType = volumeType;
         this.namespaces = namespaces;
         this.removal = removal;
     }
 
     /** @throws IOException if this machine does not support namespaces, with the reason */
-    static NamespaceHosts create(Path directory, int nodes, int machines) throws IOException {
+    static NamespaceHosts create(Path directory, int nodes, int machines, VolumeType volumeType)
+            throws IOException {
         PhaseReport.STDERR.begin("creating " + machines + " network namespaces");
         Removal removal = Removal.start();
         try {
             removal.add(List.of("rm -rf '" + directory + "'/{data-*,store}"));
             Namespaces namespaces = Namespaces.make(machines);
             removal.add(namespaces.removal());
-            return new NamespaceHosts(directory, nodes, namespaces, removal);
+            return new NamespaceHosts(directory, nodes, volumeType, namespaces, removal);
         } catch (IOException e) {
             removal.close();
             throw e;
@@ -123,7 +128,7 @@ final class NamespaceHosts implements Hosts {
     public NodeDisks createDisks() throws IOException {
         if (cloud != null)
             return new LoopDisks(this, cloud.images());
-        LoopDisks disks = LoopDisks.create(this, directory, nodes);
+        LoopDisks disks = LoopDisks.create(this, directory, nodes, volumeType);
         // A file system stays busy until the processes in the namespaces have ended.
         removal.add(disks.removal());
         removal.add(namespaces.removal());

@@ -12,4 +12,9 @@ import org.jspecify.annotations.Nullable;
 public record NodeSoftware(Product product, @Nullable Path upgradeFrom, boolean hasInsertedBug) {
     /** The built distribution. */
     public static final NodeSoftware BUILT = new NodeSoftware(Product.TIDEMARK, null, false);
+
+    /** Whether each node by default syncs and replicates a record before it acknowledges it, whatever the acks. */
+    public boolean hasDurableDefaults() {
+        return product == Product.TIDEMARK && upgradeFrom == null;
+    }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.testing.faults.machine;
 
+import io.tidemark.testing.cluster.LoopImages.VolumeType;
 import io.tidemark.testing.cluster.cloud.CloudProfile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,11 +41,13 @@ public enum Platform {
         return (this == CLOUD ? "--profile " : "--") + name().toLowerCase(Locale.ROOT);
     }
 
-    Hosts create(Path directory, int nodes, int machines, boolean hasDisks) throws IOException {
+    Hosts create(Path directory, int nodes, int machines, boolean hasDisks, VolumeType volumeType)
+            throws IOException {
         return switch (this) {
             case CONTAINERS -> ContainerHosts.create(nodes, machines, hasDisks);
-            case NAMESPACES -> NamespaceHosts.create(directory, nodes, machines);
-            case CLOUD -> NamespaceHosts.create(directory, nodes, machines).limitTo(CloudProfile.chosen());
+            case NAMESPACES -> NamespaceHosts.create(directory, nodes, machines, volumeType);
+            case CLOUD ->
+                NamespaceHosts.create(directory, nodes, machines, volumeType).limitTo(CloudProfile.chosen());
         };
     }
 }

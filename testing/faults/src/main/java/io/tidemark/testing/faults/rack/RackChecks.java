@@ -1,9 +1,7 @@
 package io.tidemark.testing.faults.rack;
 
-import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.faults.injection.TestBed;
 import io.tidemark.testing.faults.machine.ClusterEndpoint;
-import io.tidemark.testing.faults.machine.ClusterHealth;
 import io.tidemark.testing.faults.machine.ClusterLayout;
 import io.tidemark.testing.faults.machine.ClusterLayout.Rack;
 import io.tidemark.testing.faults.machine.FaultTopics;
@@ -34,7 +32,6 @@ public final class RackChecks {
     public static final String LOSSES = "Racks lost while writes went on";
 
     private static final Duration FAILS_OVER_WITHIN = Duration.ofMinutes(1);
-    private static final int POLL_MS = 100;
 
     private final TestBed bed;
     private final ClusterLayout layout;
@@ -62,34 +59,15 @@ public final class RackChecks {
      */
     public Optional<String> whileAway(Rack rack) throws IOException, InterruptedException {
         long begin = System.nanoTime();
-        Optional<String> problem = awaitLeaders(rack);
+        Optional<String> problem = bed.health().awaitWritableWithout(rack.nodes(), FAILS_OVER_WITHIN);
         if (problem.isEmpty())
             problem = writeToEachPartition(rack);
         longestFailoverNanos = Math.max(longestFailoverNanos, System.nanoTime() - begin);
         if (problem.isEmpty())
-            problem = awaitWorkloads();
+            problem = bed.clients().awaitService(_ -> true);
         if (problem.isEmpty())
             survivedLosses++;
         return problem.map(each -> "without rack " + rack.name() + ", " + each);
-    }
-
-    private Optional<String> awaitLeaders(Rack lost) throws InterruptedException {
-        long end = System.nanoTime() + FAILS_OVER_WITHIN.toNanos();
-        Optional<String> problem = leadersProblem(lost);
-        while (problem.isPresent() && System.nanoTime() < end) {
-            Pause.ms(POLL_MS);
-            problem = leadersProblem(lost);
-        }
-        return problem.map(each -> "after " + FAILS_OVER_WITHIN.toSeconds() + " s " + each);
-    }
-
-    private Optional<String> leadersProblem(Rack lost) {
-        int broker = lost.outside(layout.brokers()).getFirst();
-        try {
-            return RackRules.writableWithout(ReportedCluster.read(endpoint, broker), lost);
-        } catch (IOException e) {
-            return Optional.of("node " + broker + " does not answer: " + e);
-        }
     }
 
     /** This process also reaches a rack that is cut off, whose metadata is outdated, so it asks the others only. */
@@ -109,13 +87,6 @@ public final class RackChecks {
         } catch (ExecutionException e) {
             return Optional.of("a write with acks=all has failed: " + e.getCause());
         }
-    }
-
-    private Optional<String> awaitWorkloads() throws IOException, InterruptedException {
-        List<String> idle = bed.clients().awaitProgress(ClusterHealth.RECOVERS_WITHIN);
-        return idle.isEmpty() ? Optional.empty()
-                : Optional.of("the workloads " + idle + " have made no progress within "
-                        + ClusterHealth.RECOVERS_WITHIN.toSeconds() + " s; see clients.txt");
     }
 
     /**

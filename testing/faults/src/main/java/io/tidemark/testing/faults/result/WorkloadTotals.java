@@ -9,9 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Counts the records of each workload, which shows how much the checker had to work with. */
 public final class WorkloadTotals implements HistoryVisitor {
+    private static final Pattern NUMBERS = Pattern.compile("-\\d.*");
+
     private static final class Totals {
         private long confirmed;
         private long read;
@@ -35,10 +38,10 @@ public final class WorkloadTotals implements HistoryVisitor {
         }
     }
 
-    /** The name of a client begins with that of its workload. */
+    /** The name of a client is that of its workload, followed by numbers. */
     private void count(Operation operation) {
         String client = operation.client().name();
-        Totals totals = workloads.computeIfAbsent(client.substring(0, client.indexOf('-')),
+        Totals totals = workloads.computeIfAbsent(NUMBERS.matcher(client).replaceFirst(""),
                 _ -> new Totals());
         for (OperationStep step : operation.steps()) {
             if (step instanceof OperationStep.Sent)

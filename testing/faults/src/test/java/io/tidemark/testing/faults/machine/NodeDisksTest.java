@@ -3,6 +3,7 @@ package io.tidemark.testing.faults.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.testing.cluster.LoopImages.VolumeType;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -16,19 +17,28 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that the faults of disks are what they are meant to be, on file systems of this machine. */
+@ParameterizedClass
+@EnumSource(VolumeType.class)
 class NodeDisksTest {
     @TempDir
     Path directory;
 
+    private final VolumeType type;
     private NodeDisks disks;
     private Hosts hosts;
+
+    NodeDisksTest(VolumeType type) {
+        this.type = type;
+    }
 
     @BeforeEach
     void mount() throws IOException {
         try {
-            hosts = NamespaceHosts.create(directory, 2, 2);
+            hosts = NamespaceHosts.create(directory, 2, 2, type);
             disks = hosts.createDisks();
         } catch (IOException notHere) {
             Assumptions.abort(String.valueOf(notHere.getMessage()));

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 /** Tests that the rules notice one bad partition beside a good one. Rack a has the brokers 4, 7 and 10. */
 class RackRulesTest {
     private static final List<Rack> RACKS = ClusterLayout.RACKS.racks();
-    private static final Rack A = RACKS.getFirst();
     private static final Set<Integer> SPREAD = Set.of(4, 5, 6);
 
     private static ReportedCluster with(int leader, Set<Integer> replicas, Set<Integer> isr) {
@@ -28,13 +27,5 @@ class RackRulesTest {
         assertThat(RackRules.spread(with(5, Set.of(4, 5), Set.of(5)), RACKS)).isPresent();
         assertThat(RackRules.spread(with(5, Set.of(4, 5, 7), Set.of(5)), RACKS).orElseThrow())
                 .startsWith("1 of 2 partitions lack a replica in some rack, such as __consumer_offsets-3");
-    }
-
-    @Test
-    void aPartitionIsWritableWithALeaderAndTwoReplicasInSyncOutsideTheLostRack() {
-        assertThat(RackRules.writableWithout(with(5, SPREAD, Set.of(5, 6)), A)).isEmpty();
-        assertThat(RackRules.writableWithout(with(4, SPREAD, SPREAD), A)).isPresent();
-        assertThat(RackRules.writableWithout(with(-1, SPREAD, Set.of(5, 6)), A)).isPresent();
-        assertThat(RackRules.writableWithout(with(5, SPREAD, Set.of(4, 5)), A)).isPresent();
     }
 }

@@ -45,6 +45,13 @@ class WorkloadTotalsTest {
     }
 
     @Test
+    void theNameOfAWorkloadMayHaveADash() {
+        add("acks-one-1-10000", OperationKind.SEND, OperationResult.OK, new Sent("a", 0, 1, 0));
+
+        assertThat(totals.figures()).containsOnlyKeys("Workload acks-one");
+    }
+
+    @Test
     void theGapsInTheFinalReadOfTheCompactedTopicAreWhatCompactionHasRemoved() {
         add("final-30000", OperationKind.FINAL_READ, OperationResult.OK,
                 polled(FaultTopics.COMPACTED, 3, 9));

@@ -7,6 +7,7 @@ import io.tidemark.cli.verify.check.HistoryChecker;
 import io.tidemark.cli.verify.history.HistoryReader;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.testing.faults.result.AcksOneLosses;
 import io.tidemark.testing.faults.result.WorkloadTotals;
 import io.tidemark.testing.faults.result.WritePauses;
 import io.tidemark.testing.faults.result.WritePauses.WritePause;
@@ -44,6 +45,8 @@ record RunVerdict(CheckResult history, List<WritePause> pauses, Map<String, Stri
         Map<String, String> figures = new LinkedHashMap<>(totals.figures());
         figures.putAll(coverage);
         CheckResult history = HistoryChecker.check(directory.history());
+        if (options.software().hasDurableDefaults())
+            history = AcksOneLosses.asFaults(history);
         List<String> all = new ArrayList<>(findings);
         if (options.isLivenessOnly())
             all.addAll(SaturationRules.ofFaultlessHistory(history));

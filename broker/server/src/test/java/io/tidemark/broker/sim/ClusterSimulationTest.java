@@ -2,8 +2,11 @@ package io.tidemark.broker.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.replication.directory.RecordLoss;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
+import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -55,6 +58,7 @@ class ClusterSimulationTest {
         Seeds.forEach("cluster", 60, 5_000, seed -> {
             ClusterWorld world = new ClusterWorld(seed, brokers);
             world.run();
+            assertNoLossIsReported(world);
             crashes += world.crashes();
             reassignments += world.reassignments();
             acknowledged += world.acknowledged();
@@ -62,5 +66,15 @@ class ClusterSimulationTest {
         System.err.println("cluster of " + brokers + ": " + crashes + " crashes, " + reassignments
                 + " reassignments, " + acknowledged + " records acknowledged");
         assertThat(acknowledged).isPositive();
+    }
+
+    /** Without flushing, a broker that has lost power reports what it has copied back, or cannot rule out. */
+    private static void assertNoLossIsReported(ClusterWorld world) {
+        for (ClusterBroker broker : world.brokers()) {
+            assertThat(Objects.requireNonNull(broker.incarnation()).store.losses().all())
+                    .as("the losses of broker %s", broker.id).map(Map.Entry::getValue)
+                    .filteredOn(each -> !each.isSuspicion())
+                    .allMatch(each -> !world.seed.flushAll() && each.state() != RecordLoss.State.LOST);
+        }
     }
 }

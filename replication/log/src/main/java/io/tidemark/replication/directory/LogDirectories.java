@@ -30,6 +30,7 @@ final class LogDirectories {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectories.class);
 
     private final LogStore.Setup setup;
+    private final RecordLosses losses;
     private final Map<Path, LogDirectory> opened = new LinkedHashMap<>();
 
     /** The directory of each log that is being created. The lists are never modified. */
@@ -42,6 +43,11 @@ final class LogDirectories {
 
     LogDirectories(LogStore.Setup setup) {
         this.setup = setup;
+        this.losses = new RecordLosses(setup.clock());
+    }
+
+    RecordLosses losses() {
+        return losses;
     }
 
     /** Opens the directories without their logs; refuses as {@link LogStore#open}. */
@@ -51,7 +57,8 @@ final class LogDirectories {
             Uuid id = new Uuid(setup.randomness().nextLong(), setup.randomness().nextLong());
             try {
                 opened.put(path,
-                        LogDirectory.open(setup.disk(), path, new MetaProperties(nodeId, clusterId, id)));
+                        LogDirectory.open(setup.disk(), path, new MetaProperties(nodeId, clusterId, id),
+                                losses));
             } catch (IOException e) {
                 unopened.put(path, e);
             }
@@ -69,7 +76,7 @@ final class LogDirectories {
                 missing.isEmpty() ? null : missing.getFirst(), missing.stream().skip(1).toList(), false);
         unopened.forEach(
                 (path, cause) -> opened.put(path,
-                        LogDirectory.unopened(setup.disk(), path, presumed, cause)));
+                        LogDirectory.unopened(setup.disk(), path, presumed, cause, losses)));
         others.update(all());
     }
 

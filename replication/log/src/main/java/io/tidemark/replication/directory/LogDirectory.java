@@ -42,6 +42,7 @@ public final class LogDirectory implements AutoCloseable {
     private final Map<TopicPartition, PartitionLog> logs = new ConcurrentHashMap<>();
     private final Map<TopicPartition, Path> unfinishedCopies = new ConcurrentHashMap<>();
     private final LostLogs lost;
+    private final RecordLossFile lossFile;
     private final boolean listsItsLogs;
     private final ReentrantLock checkpointLock = new ReentrantLock();
     private final LogStartOffsetCheckpointer checkpointer = new LogStartOffsetCheckpointer(this);
@@ -61,13 +62,15 @@ public final class LogDirectory implements AutoCloseable {
     private boolean isClosed;
 
     private LogDirectory(Disk disk, Path path, MetaProperties metaProperties, Disk.@Nullable Lock lock,
-            PreviousRun previousRun, Map<TopicPartition, Long> lostLogs, boolean listsItsLogs) {
+            PreviousRun previousRun, Map<TopicPartition, Long> lostLogs, boolean listsItsLogs,
+            RecordLosses losses) {
         this.disk = disk;
         this.path = path;
         this.metaProperties = metaProperties;
         this.lock = lock;
         this.previousRun = previousRun;
         this.lost = new LostLogs(disk, path, lostLogs);
+        this.lossFile = new RecordLossFile(disk, path, losses);
         this.listsItsLogs = listsItsLogs;
         this.checkpoints = new LogCheckpoints(disk, path, logs);
         this.newLogs = new NewLogsFile(disk, path);
@@ -98,10 +101,11 @@ public final class LogDirectory implements AutoCloseable {
      * Locks a directory; creates and formats it if it is new. Until {@link #close} it counts as not cleanly shut down.
      *
      * @param identity the required cluster and node; a new directory is formatted with it, including its directory id
+     * @param losses those of the node; gets the ones that the directory has stored
      * @throws LogDirectoryRefusedException if the directory belongs to another node or cluster, is in use, or its
      *     {@code meta.properties} is damaged
      */
-    static LogDirectory open(Disk disk, Path path, MetaProperties identity)
+    static LogDirectory open(Disk disk, Path path, MetaProperties identity, RecordLosses losses)
             throws IOException, LogDirectoryRefusedException {
         if (!disk.exists(path.resolve(MetaProperties.FILE_NAME)))
             DurableDirectory.create(disk, path);
@@ -114,7 +118,9 @@ public final class LogDirectory implements AutoCloseable {
             MetaProperties found = MetaProperties.identify(disk, path, identity);
             LogDirectory opened = new LogDirectory(disk, path, found, lock, PreviousRun.take(disk, path),
                     OffsetCheckpoint.readOrEmpty(disk, path.resolve(LostLogs.FILE_NAME)),
-                    hasServed(disk, path) && disk.exists(path.resolve(OffsetCheckpoint.HIGH_WATERMARKS)));
+                    hasServed(disk, path) && disk.exists(path.resolve(OffsetCheckpoint.HIGH_WATERMARKS)),
+                    losses);
+            opened.lossFile.read();
             opened.checkpoints.findFiles();
             opened.previousRun.addCreated(opened.newLogs.read());
             return opened;
@@ -125,9 +131,10 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /** Returns an offline directory in the place of one that could not be opened. Nothing is written to it. */
-    static LogDirectory unopened(Disk disk, Path path, MetaProperties presumed, IOException cause) {
+    static LogDirectory unopened(Disk disk, Path path, MetaProperties presumed, IOException cause,
+            RecordLosses losses) {
         LogDirectory directory = new LogDirectory(disk, path, presumed, null,
-                new PreviousRun(disk, path, null, CleanShutdownMarker.NO_EPOCH), Map.of(), false);
+                new PreviousRun(disk, path, null, CleanShutdownMarker.NO_EPOCH), Map.of(), false, losses);
         directory.fail(cause);
         return directory;
     }
@@ -231,6 +238,11 @@ public final class LogDirectory implements AutoCloseable {
         return lost;
     }
 
+    /** The records that the replicas in all directories of the node have lost. */
+    public RecordLosses losses() {
+        return lossFile.losses();
+    }
+
     /**
      * Whether a registered broker has used the directory, and its checkpoints were there at the start. Otherwise it is
      * new, was replaced or was emptied, and does not show which logs it had.
@@ -258,6 +270,7 @@ public final class LogDirectory implements AutoCloseable {
             logs.remove(each);
             previousRun.remove(each);
             lost.remove(each);
+            losses().removePending(each);
         }
         checkpoint();
     }
@@ -313,7 +326,7 @@ public final class LogDirectory implements AutoCloseable {
 
     /** Whether {@link #checkpoint} has nothing to write. Does not block. */
     boolean isCheckpointed() {
-        return failure != null || (checkpoints.areCurrent() && lost.isWritten());
+        return failure != null || (checkpoints.areCurrent() && lost.isWritten() && lossFile.isWritten());
     }
 
     /**
@@ -325,6 +338,7 @@ public final class LogDirectory implements AutoCloseable {
 
     private void writeCheckpoints() throws IOException {
         lost.write(); // first, since the old checkpoints are the only other evidence of a loss
+        lossFile.write();
         checkpoints.write();
         newLogs.clear();
     }
@@ -337,6 +351,12 @@ public final class LogDirectory implements AutoCloseable {
     /** As {@link #checkpoint}, for the lost logs only. Blocks. */
     void checkpointLostLogs() throws IOException {
         write(lost::write);
+    }
+
+    /** As {@link #checkpointIfRoom}, for the {@link #losses} only. Blocks. */
+    public void checkpointLosses() throws IOException {
+        losses().beginWrite();
+        writeIfRoom(lossFile::write);
     }
 
     /** As {@link #checkpointIfRoom}, for the log start offsets only. Blocks. */

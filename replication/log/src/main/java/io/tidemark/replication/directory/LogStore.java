@@ -199,6 +199,11 @@ public final class LogStore implements AutoCloseable {
         for (LogDirectory directory : directories.all()) directory.lost().remove(partition);
     }
 
+    /** The records that the replicas have lost, for the status of the node. Does not block. */
+    public RecordLosses losses() {
+        return directories.losses();
+    }
+
     // ---- deleted topics
 
     /** The logs of deleted topics that can be undeleted. */

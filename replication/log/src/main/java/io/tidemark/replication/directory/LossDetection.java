@@ -3,6 +3,7 @@ package io.tidemark.replication.directory;
 import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
 import io.tidemark.replication.log.PartitionLog;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compares the logs that a start has found with what the directories had recorded of them, and adds those that lack
- * records to the {@link LostLogs}. Runs before any checkpoint is written again. Stateless.
+ * records to the {@link LostLogs} and the {@link RecordLosses}. Runs before any checkpoint is written again. Stateless.
  */
 final class LossDetection {
     private static final Logger LOG = LoggerFactory.getLogger(LossDetection.class);
@@ -46,7 +47,8 @@ final class LossDetection {
     /** Checks the logs that are not in their directory, which may have been moved to another, and logs all losses. */
     static void checkAll(Collection<LogDirectory> directories) {
         for (LogDirectory directory : directories) {
-            directory.previousRun().takeMissing().forEach((partition, recorded) -> {
+            Map<TopicPartition, CheckpointedOffsets> missing = directory.previousRun().takeMissing();
+            missing.forEach((partition, recorded) -> {
                 long expected = Math.max(recorded.highWatermark(), recorded.recoveryPoint());
                 // After a crash the checkpoints lag, so a log that they show as empty may have had records.
                 if (expected > 0
@@ -56,7 +58,21 @@ final class LossDetection {
             directory.lost().losses().entrySet().removeIf(
                     each -> each.getValue().isUndoneAt(endOffset(directories, each.getKey()).orElse(0)));
             report(directory);
+            for (TopicPartition each : directory.lost().partitions())
+                directory.losses().addPending(each, RecordLoss.Cause.FILES,
+                        endOffset(directories, each).orElse(0),
+                        missing.getOrDefault(each, directory.previousRun().checkpointedOffsets(each))
+                                .highWatermark());
+            if (!directory.previousRun().hasAllWrites())
+                suspectAll(directory);
         }
+    }
+
+    /** The checkpoints lag, so even a log that reaches its high watermark may have lost acknowledged records. */
+    private static void suspectAll(LogDirectory directory) {
+        directory.logs().forEach((partition, log) -> directory.losses().addPending(partition,
+                RecordLoss.Cause.POWER_FAILURE, log.logEndOffset(),
+                directory.previousRun().checkpointedOffsets(partition).highWatermark()));
     }
 
     /** The greatest end offset among a partition's logs; empty if it has none. */

@@ -43,6 +43,8 @@ final class TornLogs {
                 torn.add(each);
         }
         found.removeAll(torn);
+        torn.forEach(each -> directory.losses().addPending(each, RecordLoss.Cause.POWER_FAILURE, 0,
+                previousRun.checkpointedOffsets(each).highWatermark()));
         torn.forEach(previousRun::remove);
     }
 

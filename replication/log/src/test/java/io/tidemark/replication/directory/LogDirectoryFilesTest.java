@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.system.SystemClock;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +99,8 @@ class LogDirectoryFilesTest {
         Path beside = Files.createDirectories(directory.resolve("__cluster_metadata-0"));
         Files.writeString(beside.resolve("meta.properties"),
                 "directory.id=%s\nnode.id=3\nversion=1\n".formatted(ID));
-        LogDirectory.open(DISK, directory, new MetaProperties(3, "a", new Uuid(2, 2))).close();
+        LogDirectory.open(DISK, directory, new MetaProperties(3, "a", new Uuid(2, 2)),
+                new RecordLosses(SystemClock.INSTANCE)).close();
         assertThat(MetaProperties.read(DISK, directory)).isEqualTo(new MetaProperties(3, "a", ID));
     }
 

@@ -158,6 +158,7 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
         } else if (role instanceof Follower follower && !leads
                 && follower.leaderEpoch() == next.leaderEpoch()) {
             follower.update(next);
+            LossReporting.onRegistration(context, local, next);
             notifyIfReady(follower);
         } else {
             if (leads)
@@ -215,6 +216,7 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
         if (next.leaderEpoch() < leaderEpoch)
             throw local.fault("went back from leader epoch " + leaderEpoch + " to " + next);
         leaderEpoch = next.leaderEpoch();
+        LossReporting.onRegistration(context, local, next);
         if (LOG.isDebugEnabled())
             LOG.debug("{} becomes {} with log end offset {} and high watermark {}: {}", local.id(), as,
                     local.log().logEndOffset(), local.log().highWatermark(), next);

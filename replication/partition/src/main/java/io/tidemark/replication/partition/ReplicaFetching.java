@@ -97,6 +97,7 @@ public final class ReplicaFetching {
             }
             case FollowerStep.Write _ -> role.joinTurn();
             case FollowerStep.TruncateTo(long offset) -> {
+                LossReporting.onTruncation(local, follower.registration(), offset);
                 role.settle();
                 jobs.truncateTo(offset, role::applyNewest);
             }

@@ -36,6 +36,7 @@ import io.tidemark.broker.status.ClientsService;
 import io.tidemark.broker.status.HostedLogService;
 import io.tidemark.broker.status.InternalTopicService;
 import io.tidemark.broker.status.MetadataHistory;
+import io.tidemark.broker.status.RecordLossService;
 import io.tidemark.broker.status.ThrottleStatus;
 import io.tidemark.broker.status.TrafficHistory;
 import io.tidemark.broker.status.UnprotectedTopics;
@@ -112,6 +113,9 @@ final class BrokerServices {
                 new HostedLogService(replicas.host(), context.images()),
                 new BackpressureService(replicas.host()), new InternalTopicService(broker),
                 new UnprotectedTopics(replicas.host(), context.images(), broker.clock()),
+                new RecordLossService(broker.config().nodeId(), context.store().losses(),
+                        context.images(),
+                        broker.metadataShard(), broker.clock()),
                 new TrafficHistory(broker, network.counters()),
                 new MetadataHistory(broker.config().nodeId(), broker.clock()),
                 new ClientsService(broker, network, faults),

@@ -37,6 +37,7 @@ import io.tidemark.common.status.GroupsPart;
 import io.tidemark.common.status.GroupsRequest;
 import io.tidemark.common.status.HostedLog;
 import io.tidemark.common.status.HostedLogsPart;
+import io.tidemark.common.status.LossesPart;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.RemoteStoragePart;
@@ -201,6 +202,15 @@ class EveryOperationAccessTest {
                 .setDeletedTopics(DeletedTopicsRequest.newBuilder().setList(true)).build();
 
         assertThat(ask(request, ON_OPEN).toString()).contains("open").doesNotContain("gone");
+    }
+
+    @Test
+    void lostRecordsAreListedOnlyForTheTopicsThatTheClientMayDescribe() {
+        LossesPart.Builder losses = given(LossesPart.newBuilder());
+        for (String each : List.of("open", SECRET))
+            losses.addLossesBuilder().setTopic(each);
+        assertThat(ask(CLUSTER, DESCRIBE, ON_OPEN).get(LossesPart.class).getLossesList())
+                .containsExactly(losses.getLosses(0));
     }
 
     @Test

@@ -24,6 +24,7 @@ public record StatusParts(List<Message> all) {
             GroupsPart.getDefaultInstance(), ClientsPart.getDefaultInstance(),
             HistoryPart.getDefaultInstance(), TroublePart.getDefaultInstance(),
             WritersPart.getDefaultInstance(), ScrubPart.getDefaultInstance(),
+            LossesPart.getDefaultInstance(),
             BalancePart.getDefaultInstance(), ResourcesPart.getDefaultInstance(),
             SlowDisksPart.getDefaultInstance(), InternalTopicsPart.getDefaultInstance(),
             RecoveryPart.getDefaultInstance(), RegistryPart.getDefaultInstance(),

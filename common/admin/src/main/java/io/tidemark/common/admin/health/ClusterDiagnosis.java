@@ -75,6 +75,7 @@ public final class ClusterDiagnosis {
         findings.addAll(CertificateFindings.of(cluster));
         findings.addAll(RemoteStorageFindings.of(cluster));
         findings.addAll(DamageFindings.of(cluster));
+        findings.addAll(LossFindings.of(cluster));
         findings.addAll(
                 partitionFindings(partitions.stream().filter(each -> !isExplainedByBroker(each)).toList()));
         findings.addAll(QuorumFindings.withoutVotes(cluster));
@@ -100,6 +101,7 @@ public final class ClusterDiagnosis {
         findings.addAll(RemoteStorageFindings.ofPartitions(cluster));
         findings.addAll(ScheduleFindings.ofPartitions(cluster));
         findings.addAll(DamageFindings.of(cluster));
+        findings.addAll(LossFindings.of(cluster));
         findings.addAll(BackpressureFindings.of(cluster, brokers));
         findings.addAll(AcksFindings.of(cluster));
         racks().ifPresent(racks -> findings.addAll(racks.partitionFindings()));

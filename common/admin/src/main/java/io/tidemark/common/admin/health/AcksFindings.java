@@ -31,9 +31,9 @@ final class AcksFindings {
                 : (isCut ? "At least " : "") + PartitionNames.ofNames(topics).counted("topic") + " have";
         return List.of(new HealthFinding("weakAcks", Severity.NOTICE, Subject.CLUSTER, null,
                 names + " recently got writes with acks 0 or 1.",
-                "A change of leader loses such records if they are not yet replicated. By default, a silent or "
-                        + "stalled leader is replaced after about 2 s.",
-                "To treat those writes as acks=all, run %s. To wait as long as Kafka for a leader, run %s."
+                "With min.acks below all, a change of leader loses such records if they are not yet replicated. A "
+                        + "silent or stalled leader is replaced after about 2 s.",
+                "To treat those writes as acks=all, as is the default, run %s. To wait as long as Kafka for a leader, run %s."
                         .formatted(command(topics, ALL_ACKS), command(topics, DELAY))));
     }
 

@@ -353,10 +353,14 @@ public final class LogDirectory implements AutoCloseable {
         write(lost::write);
     }
 
-    /** As {@link #checkpointIfRoom}, for the {@link #losses} only. Blocks. */
-    public void checkpointLosses() throws IOException {
+    /** As {@link #checkpointIfRoom}, for the {@link #losses} only. A failure takes the directory offline. Blocks. */
+    public void checkpointLosses() {
         losses().beginWrite();
-        writeIfRoom(lossFile::write);
+        try {
+            writeIfRoom(lossFile::write);
+        } catch (IOException e) {
+            LOG.error("Failed to write the list of lost records in {}: {}", path, e.toString());
+        }
     }
 
     /** As {@link #checkpointIfRoom}, for the log start offsets only. Blocks. */

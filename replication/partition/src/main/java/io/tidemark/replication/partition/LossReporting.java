@@ -20,7 +20,7 @@ final class LossReporting {
         // New records soon fill the same offsets. After a crash they would pass for the lost ones, so this cannot wait
         // for the next checkpoint.
         if (isLost && directory.losses().requestWrite())
-            context.jobs().onIo(directory::checkpointLosses, _ -> {});
+            context.jobs().onIo(directory::checkpointLosses);
     }
 
     /**

@@ -79,12 +79,15 @@ final class FetchPipeline {
 
     /** Returns how many fetches may be in flight; with 1 they are plain. */
     int maxDepth() {
-        long nowMs = clock.monotonicMs();
-        if (!isEnabled || nowMs < pausedUntilMs)
+        if (!isEnabled || clock.monotonicMs() < pausedUntilMs)
             return 1;
         if (isSpread())
             return gapsPerRoundTrip();
-        return nowMs < syncsUntilMs ? DEPTH_FOR_SYNCS : 1;
+        return isSyncing() ? DEPTH_FOR_SYNCS : 1;
+    }
+
+    private boolean isSyncing() {
+        return clock.monotonicMs() < syncsUntilMs;
     }
 
     /** Returns whether small fetches are spread over a long round trip. */
@@ -115,8 +118,9 @@ final class FetchPipeline {
         return inFlight.isEmpty() || (inFlight.getLast().isPipelined() && size() < depth && !isShrinking);
     }
 
+    /** An extra fetch never takes the last place from one that reports the end of a sync. */
     boolean wantsExtra() {
-        return extraFetches > 0 && !inFlight.isEmpty();
+        return extraFetches > 0 && !inFlight.isEmpty() && (!isSyncing() || size() + 1 < gapsPerRoundTrip());
     }
 
     /** Returns the rest of the gap after the last fetch; {@link #wantsExtra} must be true. */

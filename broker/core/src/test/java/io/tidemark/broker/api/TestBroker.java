@@ -60,6 +60,7 @@ import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.producer.ProducerBudget;
 import io.tidemark.replication.repair.DamageListener;
@@ -393,6 +394,12 @@ public final class TestBroker implements AutoCloseable {
     public long endOf(String topic, int partition) {
         return Objects.requireNonNull(store.log(new TopicPartition(topic, partition)))
                 .logEndOffset();
+    }
+
+    /** Waits until this broker has a partition's records below an offset on its disk. */
+    public void awaitSynced(String topic, int partition, long offset) throws InterruptedException {
+        PartitionLog log = Objects.requireNonNull(store.log(new TopicPartition(topic, partition)));
+        Waits.until("offset " + offset + " is synced", () -> log.recoveryPoint() >= offset);
     }
 
     /** Makes reads of the broker's only partition wait for the disk until {@link #releaseLoads}. */

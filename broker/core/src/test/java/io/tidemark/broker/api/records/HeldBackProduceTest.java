@@ -78,7 +78,7 @@ class HeldBackProduceTest {
     }
 
     private void followerReaches(long offset) throws Exception {
-        Waits.until("the leader has offset " + offset, () -> broker.endOf("t", 0) >= offset);
+        broker.awaitSynced("t", 0, offset);
         FetchResponseData response = broker.sendAndReceive(ApiKeys.FETCH, BY_NAME_VERSION,
                 new FetchRequestData().setReplicaId(TestBroker.OTHER).setTopics(List.of(new FetchTopic()
                         .setTopic("t").setPartitions(List.of(new FetchPartition().setFetchOffset(offset))))));

@@ -12,6 +12,7 @@ import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.broker.replica.ControllerContact;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.sim.link.SimulatedFetchHandler;
 import io.tidemark.broker.sim.link.SimulatedLink;
 import io.tidemark.common.budget.MemoryBudget;
@@ -245,6 +246,14 @@ final class FailoverBroker {
         return running.volumes
                 .volumeOf(
                         Objects.requireNonNull(running.store.directoryOf(partition.topicPartition())).path());
+    }
+
+    /** Returns whether a follower has reported all records of a partition, and the commit waits for another. */
+    boolean isPartlyReplicated(TopicIdPartition partition) {
+        return read(partition, log -> log.highWatermark() < log.logEndOffset()
+                && running.replicas.of(partition.topicPartition())
+                        .find(partition) instanceof PartitionLookup.Hosted(var here)
+                && here.followers().stream().anyMatch(each -> each.logEndOffset() == log.logEndOffset()));
     }
 
     /** Reads this broker's log of a partition on its shard. */

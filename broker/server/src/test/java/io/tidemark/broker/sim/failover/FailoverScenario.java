@@ -35,6 +35,9 @@ public abstract class FailoverScenario implements LongConsumer {
     /** From the election until writers have left a cut leader. At first a silent follower counts as busy for 2.5 s. */
     static final long SENT_AWAY_MS = 2_000;
 
+    /** The same if a follower has the waiting batch, which may then be committed until that follower's fetch is overdue. */
+    static final long SENT_AWAY_FROM_FOLLOWED_MS = 3_200;
+
     static final List<Kind> ALL_KINDS = List.of(Kind.ACKS_ZERO, Kind.ACKS_ONE, Kind.ACKS_ALL,
             Kind.IDEMPOTENT);
 
@@ -150,14 +153,15 @@ public abstract class FailoverScenario implements LongConsumer {
     public static final class CutOff extends FailoverScenario {
         @Override
         void run(FailoverWorld world, FailoverBroker leader, long seed) {
-            int delayMs = 3_000 + world.random.nextInt(4_000);
+            int delayMs = 3_300 + world.random.nextInt(4_000);
             world.setFailoverDelay(CLICKS, delayMs);
             world.addWriters(ORDERS, mixOf(seed));
             world.addWriters(CLICKS, mixOf(seed));
             warmUp(world, leader, HEARTBEAT_MS);
             world.cutOff(leader);
             requireReplacedAfterSilence(world, ORDERS, SESSION_MS);
-            requireWritersLeave(world, ORDERS, SENT_AWAY_MS);
+            requireWritersLeave(world, ORDERS,
+                    leader.isPartlyReplicated(ORDERS) ? SENT_AWAY_FROM_FOLLOWED_MS : SENT_AWAY_MS);
             requireReplacedAfterSilence(world, CLICKS, SESSION_MS + delayMs);
             requireWritersLeave(world, CLICKS, SENT_AWAY_MS);
             world.network.healAll();

@@ -7,7 +7,7 @@ import static io.tidemark.testing.model.cluster.Disturbance.LATE_PROPOSAL;
 import static io.tidemark.testing.model.cluster.Disturbance.MIN_INSYNC_CHANGE;
 import static io.tidemark.testing.model.cluster.Disturbance.POWER_FAILURE;
 import static io.tidemark.testing.model.cluster.Disturbance.REASSIGNMENT;
-import static io.tidemark.testing.model.cluster.SearchScope.ofRecords;
+import static io.tidemark.testing.model.cluster.SearchScope.optedOut;
 
 import io.tidemark.broker.sim.mutation.ClusterMutations;
 import io.tidemark.sim.mutation.SourceChange;
@@ -20,85 +20,85 @@ import java.util.function.Supplier;
 enum ProtocolBug {
     // Those of the simulations that touch a rule of the model.
 
-    HIGH_WATERMARK_TOO_FAR(ofRecords(2), "the high watermark goes one too far"),
-    ACKNOWLEDGED_AT_APPEND(ofRecords(1), "acks=all is answered at the leader's append"),
-    PARTITION_EPOCH_UNCHECKED(ofRecords(1).then(LAG).then(FENCING),
+    HIGH_WATERMARK_TOO_FAR(optedOut(2), "the high watermark goes one too far"),
+    ACKNOWLEDGED_AT_APPEND(optedOut(1), "acks=all is answered at the leader's append"),
+    PARTITION_EPOCH_UNCHECKED(optedOut(1).then(LAG).then(FENCING),
             "an ISR change is accepted without a check of the partition epoch"),
-    FENCED_LEADER_SERVES(ofRecords(1).then(FENCING), "a fenced leader goes on to serve writes"),
-    FENCED_LEADER_TAKES_EPOCH(ofRecords(2).then(FENCING), "a fenced leader takes the next epoch for its own"),
-    LEADS_BY_OLD_REGISTRATION(ofRecords(1).then(POWER_FAILURE),
+    FENCED_LEADER_SERVES(optedOut(1).then(FENCING), "a fenced leader goes on to serve writes"),
+    FENCED_LEADER_TAKES_EPOCH(optedOut(2).then(FENCING), "a fenced leader takes the next epoch for its own"),
+    LEADS_BY_OLD_REGISTRATION(optedOut(1).then(POWER_FAILURE),
             "a restarted broker leads by the metadata of its previous registration"),
-    JOINS_BEFORE_EPOCH_START(ofRecords(1).then(LAG).then(FENCING),
+    JOINS_BEFORE_EPOCH_START(optedOut(1).then(LAG).then(FENCING),
             "a follower joins the ISR without all records from before the leader's epoch"),
-    SENT_COUNTS_AS_REPLICATED(ofRecords(2).withResponsesInFlight(2),
+    SENT_COUNTS_AS_REPLICATED(optedOut(2).withResponsesInFlight(2),
             "pipelined records count as replicated when they are sent"),
-    IDLE_FOLLOWER_NEVER_JOINS(ofRecords(0).then(FENCING),
+    IDLE_FOLLOWER_NEVER_JOINS(optedOut(0).then(FENCING),
             "a follower that has nothing to fetch never joins the ISR"),
-    LONGER_LOG_IGNORED(ofRecords(1).then(BLACKOUT),
+    LONGER_LOG_IGNORED(optedOut(1).then(BLACKOUT),
             "the last known leader leads although another replica has a longer log"),
-    MIN_ACKS_IGNORED(ofRecords(1).withAcks(1).with("min.acks", "all"), "min.acks has no effect"),
-    SUCCESSOR_NOT_ASKED(ofRecords(1).then(FENCING),
+    MIN_ACKS_IGNORED(optedOut(1).withAcks(1).withMinAcks("all"), "min.acks has no effect"),
+    SUCCESSOR_NOT_ASKED(optedOut(1).then(FENCING),
             "a replaced leader does not ask its successor about writes in doubt"),
 
     // Kafka's corrections of the protocol, undone.
 
-    KIP_101_TRUNCATES_TO_HIGH_WATERMARK(ofRecords(2).then(FENCING),
+    KIP_101_TRUNCATES_TO_HIGH_WATERMARK(optedOut(2).then(FENCING),
             "a follower truncates by its high watermark and not by epochs"),
-    KIP_279_UNKNOWN_EPOCH_ACCEPTED(ofRecords(2).then(FENCING).then(FENCING),
+    KIP_279_UNKNOWN_EPOCH_ACCEPTED(optedOut(2).then(FENCING).then(FENCING),
             "replication.partition.PartitionReads",
             Map.of("end.leaderEpoch() >= fetch.lastFetchedEpoch() && ", "")),
-    KIP_841_FENCED_BROKER_JOINS(ofRecords(0).then(LAG).then(FENCING), "controller.decision.DecisionContext",
+    KIP_841_FENCED_BROKER_JOINS(optedOut(0).then(LAG).then(FENCING), "controller.decision.DecisionContext",
             Map.of(" && broker.canLead()", "", " && !broker.isFenced()", "")),
-    KIP_903_BROKER_EPOCH_UNCHECKED(ofRecords(1).then(LAG).then(POWER_FAILURE),
+    KIP_903_BROKER_EPOCH_UNCHECKED(optedOut(1).then(LAG).then(POWER_FAILURE),
             "controller.decision.partition.IsrProposals",
             Map.of("member.brokerEpoch() == ANY_EPOCH", "true")),
-    KIP_966_COMMITS_BELOW_MINIMUM(ofRecords(1).then(LAG),
+    KIP_966_COMMITS_BELOW_MINIMUM(optedOut(1).then(LAG),
             "the high watermark moves while too few replicas are in sync"),
-    KIP_966_UNCLEAN_BROKER_ELIGIBLE(ofRecords(1).withMinInsync(3).then(POWER_FAILURE),
+    KIP_966_UNCLEAN_BROKER_ELIGIBLE(optedOut(1).withMinInsync(3).then(POWER_FAILURE),
             "controller.decision.partition.PartitionRules",
             Map.of(" || id == requested.uncleanReplica()", "")),
 
     // Further rules of this product.
 
-    BOOT_ID_UNCHECKED(ofRecords(1).withMinInsync(3).then(POWER_FAILURE),
+    BOOT_ID_UNCHECKED(optedOut(1).withMinInsync(3).then(POWER_FAILURE),
             "replication.directory.BrokerEpochMarker",
             Map.of(" || !text.endsWith(\" \" + bootId)", "",
                     "if (text.contains(MOUNT) && !isSameMount(text, disk, logDirectory))", "if (false)")),
-    PROPOSED_MEMBER_NOT_AWAITED(ofRecords(1).then(LAG), "replication.isr.HighWatermark",
+    PROPOSED_MEMBER_NOT_AWAITED(optedOut(1).then(LAG), "replication.isr.HighWatermark",
             Map.of(" || negotiation.mayContain(follower.brokerId())", "")),
-    REFUSAL_SETTLES_LATE_PROPOSAL(ofRecords(1).then(LAG).then(LATE_PROPOSAL).then(FENCING),
+    REFUSAL_SETTLES_LATE_PROPOSAL(optedOut(1).then(LAG).then(LATE_PROPOSAL).then(FENCING),
             "replication.isr.IsrNegotiation",
             Map.of("if (attempt.isUncertain) {", "if (false) {")),
-    UNCHANGED_PROPOSAL_KEEPS_EPOCH(ofRecords(1).then(LAG).then(LATE_PROPOSAL).then(FENCING),
+    UNCHANGED_PROPOSAL_KEEPS_EPOCH(optedOut(1).then(LAG).then(LATE_PROPOSAL).then(FENCING),
             "controller.decision.partition.IsrProposals",
             Map.of("records.add(record);", "change.record().ifPresent(records::add);")),
-    DOUBT_IGNORES_EPOCH_END(ofRecords(2).then(FENCING), "broker.api.records.InDoubtWrites",
+    DOUBT_IGNORES_EPOCH_END(optedOut(2).then(FENCING), "broker.api.records.InDoubtWrites",
             Map.of("&& log.divergingEpoch().endOffset() > success.lastOffset()", "")),
     REASSIGNMENT_ENDS_EARLY(
-            ofRecords(1).withReplicas(List.of(1, 2), List.of(List.of(1, 3))).then(REASSIGNMENT)
+            optedOut(1).withReplicas(List.of(1, 2), List.of(List.of(1, 3))).then(REASSIGNMENT)
                     .then(POWER_FAILURE),
             "controller.decision.partition.PartitionRules",
             Map.of("staying.containsAll(planned.adding())", "true",
                     "staying.size() >= config.minInsyncReplicas(target.size())", "true")),
     REMOVAL_KEEPS_LEADER_EPOCH(
-            ofRecords(1).withMinInsync(1).withReplicas(List.of(1, 2), List.of(List.of(1), List.of(2)))
+            optedOut(1).withMinInsync(1).withReplicas(List.of(1, 2), List.of(List.of(1), List.of(2)))
                     .thenTwoOf(REASSIGNMENT),
             "controller.decision.partition.PartitionState",
             Map.of("builder.newLeaderEpoch();", "moved = false;")),
-    ELIGIBLE_AFTER_LOWER_MINIMUM(ofRecords(1).then(LAG).then(MIN_INSYNC_CHANGE),
+    ELIGIBLE_AFTER_LOWER_MINIMUM(optedOut(1).then(LAG).then(MIN_INSYNC_CHANGE),
             "controller.decision.config.EligibleReplicaCleanup",
             Map.of("if (partition.eligibleLeaderReplicas().isEmpty())", "if (true)")),
 
     // Bugs of release 1.1.0 that the search has found.
 
-    NEW_ISR_WITH_OLD_MINIMUM(ofRecords(1).withMinInsync(1).then(LAG).then(MIN_INSYNC_CHANGE),
+    NEW_ISR_WITH_OLD_MINIMUM(optedOut(1).withMinInsync(1).then(LAG).then(MIN_INSYNC_CHANGE),
             "controller.decision.partition.IsrProposals",
             Map.of("if (!change.state().elr().isEmpty())", "if (false)")),
     ACCEPTED_PROPOSAL_DROPPED(
-            ofRecords(1).withReplicas(List.of(1, 2), List.of(List.of(1, 3))).then(REASSIGNMENT),
+            optedOut(1).withReplicas(List.of(1, 2), List.of(List.of(1, 3))).then(REASSIGNMENT),
             "replication.isr.IsrNegotiation",
             Map.of("retryUncertain(attempt); //", "retryLater(attempt); //")),
-    OLD_ISR_WITH_NEW_MINIMUM(ofRecords(1).then(LAG).then(FENCING).then(MIN_INSYNC_CHANGE),
+    OLD_ISR_WITH_NEW_MINIMUM(optedOut(1).then(LAG).then(FENCING).then(MIN_INSYNC_CHANGE),
             "replication.partition.CurrentRole",
             Map.of("        assign(next);\n", "        applyMinInsync();\n        assign(next);\n"));
 

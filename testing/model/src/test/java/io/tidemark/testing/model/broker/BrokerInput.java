@@ -9,11 +9,20 @@ import org.apache.kafka.common.message.AlterPartitionResponseData;
 
 /** What can happen to a broker. */
 public sealed interface BrokerInput {
-    /** The process is killed, and a new one starts. */
+    /** The process is killed with all that it has only in memory, and a new one starts. */
     record Killed() implements BrokerInput {}
 
     /** The machine loses power and all but the first records of its log, and a new process starts. */
     record PowerLost(int keptRecords) implements BrokerInput {}
+
+    /** The disk finishes the running flush. The shard does not know that yet. */
+    record DiskSyncs() implements BrokerInput {}
+
+    /** The disk finishes the running flush unless it has, and the shard receives the completion. */
+    record SyncCompletes() implements BrokerInput {}
+
+    /** The shard writes the batches that it has staged. */
+    record TurnEnds() implements BrokerInput {}
 
     record EpochAssigned(long brokerEpoch) implements BrokerInput {}
 

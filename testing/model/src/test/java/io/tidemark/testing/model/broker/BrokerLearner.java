@@ -16,16 +16,16 @@ import java.util.SequencedMap;
 public final class BrokerLearner {
     private static final int MAX_IDLE = 100;
 
-    private final int id;
+    private final BrokerSetup setup;
     private final Map<BrokerView, KnownBroker> known = new HashMap<>();
     /** Brokers that have been left in a state, the oldest first. Continuing with one saves repeating its history. */
     private final SequencedMap<KnownBroker, RunningBroker> idle = new LinkedHashMap<>();
     private final KnownBroker initial;
     private long learned;
 
-    public BrokerLearner(int id) {
-        this.id = id;
-        initial = new KnownBroker(this, new RunningBroker(id).view(), null);
+    public BrokerLearner(BrokerSetup setup) {
+        this.setup = setup;
+        initial = new KnownBroker(this, new RunningBroker(setup).view(), null);
         known.put(initial.view(), initial);
     }
 
@@ -57,7 +57,7 @@ public final class BrokerLearner {
             return running;
         KnownBroker.FirstPath path = state.firstPath();
         if (path == null)
-            return new RunningBroker(id);
+            return new RunningBroker(setup);
         running = brokerIn(path.from());
         running.handle(path.input());
         return running;

@@ -9,10 +9,13 @@ import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.LogEndReport;
+import io.tidemark.controller.call.SyncedReplicas;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.directory.SyncedLogs;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
@@ -20,9 +23,11 @@ import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.repair.DamageListener;
 import io.tidemark.replication.repair.RepairSource;
+import io.tidemark.replication.request.FetchPosition;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.sim.FailingFaultHandler;
+import io.tidemark.testing.model.broker.BrokerInput.DiskSyncs;
 import io.tidemark.testing.model.broker.BrokerInput.EpochAssigned;
 import io.tidemark.testing.model.broker.BrokerInput.FetchArrives;
 import io.tidemark.testing.model.broker.BrokerInput.ImageArrives;
@@ -30,9 +35,13 @@ import io.tidemark.testing.model.broker.BrokerInput.LagChecked;
 import io.tidemark.testing.model.broker.BrokerInput.ProposalEnds;
 import io.tidemark.testing.model.broker.BrokerInput.RecordsArrive;
 import io.tidemark.testing.model.broker.BrokerInput.SuccessorAnswers;
+import io.tidemark.testing.model.broker.BrokerInput.SyncCompletes;
+import io.tidemark.testing.model.broker.BrokerInput.TurnEnds;
 import io.tidemark.testing.model.broker.BrokerInput.WriteArrives;
 import io.tidemark.testing.model.broker.BrokerView.ProcessView;
 import io.tidemark.testing.model.broker.BrokerView.ReplicaView;
+import io.tidemark.testing.model.broker.BrokerView.RunningSync;
+import io.tidemark.testing.model.broker.BrokerView.StorageView;
 import io.tidemark.testing.model.broker.BrokerView.UnansweredWrite;
 import io.tidemark.testing.model.controller.MetadataSnapshot;
 import java.util.ArrayList;
@@ -46,27 +55,35 @@ import org.jspecify.annotations.Nullable;
 
 /** One process of a broker: the product's replicas, with the search in the place of the network. */
 final class ModelledProcess {
+    private final BrokerSetup setup;
     private final NodeConfig config;
     private final Clock clock;
     private final LogStore store;
-    private final ImmediateShard shard = new ImmediateShard();
+    private final SteppedShard shard;
+    private final SteppedIo io;
     private final MetadataCache images;
     private final ReplicaHost replicas;
     private final LogEndReporter logEnds;
     private final ModelledWriters writers;
     private final List<ReplicaContext> contexts = new ArrayList<>();
     private long epoch = BrokerView.UNREGISTERED;
+    private SyncedReplicas synced;
     private @Nullable MetadataSnapshot image;
+    private @Nullable FetchPosition position;
     private @Nullable AlterPartitionRequestData proposal;
     private Consumer<Outcome<AlterPartitionResponseData>> onOutcome = _ -> {};
 
-    ModelledProcess(NodeConfig config, Clock clock, LogStore store) {
+    ModelledProcess(NodeConfig config, Clock clock, LogStore store, SyncedLogs found, BrokerSetup setup) {
+        this.setup = setup;
         this.config = config;
         this.clock = clock;
         this.store = store;
+        synced = SyncedReplicas.of(found.brokerEpoch(), found.partitions());
+        shard = new SteppedShard(setup.holdsTurns());
+        io = new SteppedIo(shard);
         images = new MetadataCache(config, null);
         replicas = new ReplicaHost(new ReplicaHost.Dependencies(config, List.of(shard),
-                new ShardPlacement(config.nodeId(), 1, _ -> 0), store, shard, clock,
+                new ShardPlacement(config.nodeId(), 1, _ -> 0), store, io, clock,
                 new FailingFaultHandler(), images,
                 _ -> _ -> {}, (request, callback) -> {
                     proposal = request;
@@ -84,16 +101,20 @@ final class ModelledProcess {
         switch (input) {
             case EpochAssigned(long assigned) -> {
                 epoch = assigned;
+                synced = SyncedReplicas.NONE;
                 replicas.onRegistered(assigned);
             }
+            case DiskSyncs _ -> io.sync();
+            case SyncCompletes _ -> io.complete();
+            case TurnEnds _ -> shard.releaseTurnEnd();
             case ImageArrives(MetadataSnapshot metadata) -> apply(metadata);
             case WriteArrives(char value, int acks) -> write(value, acks);
             case FetchArrives(PartitionFetch fetch, boolean isNew) ->
                 fetched = FetchAnswer.of(fetch(fetch, isNew));
-            case RecordsArrive(var position, FetchAnswer answer) -> {
+            case RecordsArrive(var sent, FetchAnswer answer) -> {
                 Partition replica = find();
                 if (replica != null)
-                    replica.fetching().fetched(position, answer.toResponse());
+                    replica.fetching().fetched(sent, answer.toResponse());
             }
             case ProposalEnds(var outcome) -> {
                 proposal = null;
@@ -107,12 +128,20 @@ final class ModelledProcess {
             default -> throw new IllegalArgumentException(input + " ends the process");
         }
         shard.finish();
+        updatePosition();
         return new BrokerOutput(fetched, writers.takeAnswers());
     }
 
     private void apply(MetadataSnapshot metadata) {
-        ClusterDelta delta = ClusterDelta.between(images.get(), metadata.image());
+        // A replica of the first image that has no log would count as lost, where it is only new.
+        if (image == null && log() == null)
+            apply(metadata.withOnlyBroker(config.nodeId()));
         image = metadata;
+        apply(metadata.image());
+    }
+
+    private void apply(ClusterImage next) {
+        ClusterDelta delta = ClusterDelta.between(images.get(), next);
         replicas.onDelta(delta);
         logEnds.onDelta(delta);
     }
@@ -120,7 +149,7 @@ final class ModelledProcess {
     private void write(char value, int acks) {
         PartitionRegistration known = Objects.requireNonNull(replica().registration());
         writers.send(new UnansweredWrite(new StoredValue(value, known.leaderEpoch()),
-                (int) replica().log().logEndOffset()), acks);
+                (int) replica().log().nextOffset()), acks);
     }
 
     private FetchedPartition fetch(PartitionFetch fetch, boolean isNew) {
@@ -145,31 +174,55 @@ final class ModelledProcess {
         return store.log(PARTITION.topicPartition());
     }
 
-    BrokerView view(boolean hasLostPower) {
+    @Nullable
+    RunningSync runningSync() {
+        return io.running();
+    }
+
+    BrokerView view(RunningBroker.MachineState machine) {
         Partition replica = find();
         PartitionLog log = log();
         long previousEpoch = epoch != BrokerView.UNREGISTERED ? epoch
                 : store.directories().getFirst().previousBrokerEpoch();
         List<Object> internals = List.of(PrivateState.queuedProposals(contexts.getFirst()),
-                log == null ? "no log" : log.copyOfEpochs(),
+                machine.checkpoints(),
+                log == null ? "no log"
+                        : List.of(log.copyOfEpochs(), log.recoveryPoint(), PrivateState.ofFlushing(log),
+                                io.marking()),
+                replica != null && shard.isInTurn() ? PrivateState.ofTurn(replica) : "",
                 replica == null ? "no replica" : String.valueOf(replica.registration()),
                 replica != null && replica.isLeader() ? PrivateState.ofLeader(replica) : "");
-        return new BrokerView(config.nodeId(), new ProcessView(epoch, previousEpoch, hasLostPower), image,
-                log == null ? new ReplicaView(List.of(), 0, 0, null, null) : viewOf(log, replica),
+        return new BrokerView(config.nodeId(),
+                new ProcessView(epoch, previousEpoch, synced, machine.hasLostPower()), image,
+                log == null ? new ReplicaView(List.of(), 0, null, null, null) : viewOf(log, replica),
+                new StorageView(log == null ? List.of() : PrivateState.staged(log), shard.isInTurn(),
+                        machine.durableOffset(), machine.isMarked(), io.running()),
                 writers.unanswered(),
                 proposal, writers.question(), nextReport(), internals.toString());
     }
 
-    private static ReplicaView viewOf(PartitionLog log, @Nullable Partition replica) {
+    private ReplicaView viewOf(PartitionLog log, @Nullable Partition replica) {
         List<StoredValue> values = log.read(0, log.logEndOffset(), Integer.MAX_VALUE,
                 true) instanceof LogRead.Records(var region) ? StoredValue.decode(FetchAnswer.bytesOf(region))
                         : List.of();
         if (values.size() != log.logEndOffset())
             throw new IllegalStateException(
                     "Read " + values + " of a log that ends at " + log.logEndOffset());
-        return new ReplicaView(values, (int) log.highWatermark(), (int) log.recoveryPoint(),
+        return new ReplicaView(values, (int) log.highWatermark(),
                 replica != null && replica.isLeader() ? PrivateState.followers(replica) : null,
-                replica == null ? null : replica.fetching().nextFetch());
+                position, replica == null || position != null ? null : progressOf(replica));
+    }
+
+    /** A fetcher reports less than the log only in a session that has begun with a fetch from the log's end. */
+    private @Nullable FetchPosition progressOf(Partition replica) {
+        FetchPosition replicated = setup.pipelines() ? replica.fetching().replicated() : null;
+        return replicated != null && PrivateState.hasLeaderAnswered(replica) ? replicated : null;
+    }
+
+    /** Asks for the position after each input, as a fetcher does, since that may start a flush. */
+    private void updatePosition() {
+        Partition replica = find();
+        position = replica == null ? null : replica.fetching().nextFetch();
     }
 
     /** The first heartbeat may only ask the shard for the end of a log that has just been opened. */

@@ -1,9 +1,15 @@
 package io.tidemark.testing.model.broker;
 
+import io.tidemark.replication.log.LogFlush;
+import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
+import io.tidemark.replication.request.LeaderResponse;
+import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.testing.model.broker.BrokerView.KnownPosition;
 import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -12,9 +18,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reaches the private fields of a leader, so that the product needs no methods for the search alone. */
+/** Reaches the private fields of a replica and its disk, so that the product needs no methods for the search alone. */
 final class PrivateState {
-    private static final String LEADER = "role.role";
+    private static final String ROLE = "role.role";
     private static final ClassValue<Map<String, Field>> FIELDS = new ClassValue<>() {
         @Override
         protected Map<String, Field> computeValue(Class<?> type) {
@@ -39,10 +45,55 @@ final class PrivateState {
 
     /** Describes where a leader's epoch began, and its unsettled proposal. */
     static String ofLeader(Partition leader) {
-        Object attempt = find(get(leader, LEADER + ".isr.negotiation"), "current");
-        return get(leader, LEADER + ".epochStartOffset") + " " + (attempt == null ? "settled"
+        Object attempt = find(get(leader, ROLE + ".isr.negotiation"), "current");
+        return get(leader, ROLE + ".epochStartOffset") + " " + (attempt == null ? "settled"
                 : Stream.of("base", "proposedIsr", "members", "isUncertain").map(each -> get(attempt, each))
                         .toList());
+    }
+
+    /** Returns the records that a log has accepted, and not written yet. */
+    static List<StoredValue> staged(PartitionLog log) {
+        return Stream.of((ByteBuffer[]) get(log, "appender.staged"))
+                .limit((int) get(log, "appender.stagedCount"))
+                .flatMap(each -> StoredValue.decode(each.slice()).stream()).toList();
+    }
+
+    /** Describes what a replica does at the end of its turn, besides the write. */
+    static String ofTurn(Partition replica) {
+        if (replica.isLeader())
+            return "answers " + ((List<?>) get(replica, ROLE + ".appends.appendedThisTurn")).size();
+        Object role = get(replica, ROLE);
+        return FIELDS.get(role.getClass()).containsKey("staged")
+                && find(role, "staged") instanceof LeaderResponse response
+                        ? "commits " + response.highWatermark()
+                        : "";
+    }
+
+    static boolean hasLeaderAnswered(Partition follower) {
+        return !get(follower, ROLE + ".leaderHighWatermark").equals(get(follower, ROLE + ".UNREPORTED"));
+    }
+
+    /** Describes what decides whether a log counts only flushed records. */
+    static String ofFlushing(PartitionLog log) {
+        return log.config().flushing().messages() + " " + get(log.flushing(), "isMarked");
+    }
+
+    static String marking(LogFlush flush) {
+        return get(flush, "marking").toString();
+    }
+
+    /** Returns whether the last sync of a file's directory has found the file. */
+    static boolean isNameDurable(SimulatedDisk disk, Path file) {
+        Object directory = get(disk, "names.root");
+        for (Path each : Objects.requireNonNull(file.getParent()))
+            directory = Objects.requireNonNull(((Map<?, ?>) get(directory, "names")).get(each.toString()));
+        return ((Map<?, ?>) get(directory, "durableNames")).containsKey(String.valueOf(file.getFileName()));
+    }
+
+    /** Returns the value of a type that a lambda has captured. */
+    static <T> T captured(Runnable lambda, Class<T> type) {
+        return FIELDS.get(lambda.getClass()).keySet().stream().map(name -> find(lambda, name))
+                .filter(type::isInstance).map(type::cast).findAny().orElseThrow();
     }
 
     /** Describes the proposals that wait for the end of an earlier request. */
@@ -64,7 +115,7 @@ final class PrivateState {
     }
 
     private static List<Object> progress(Partition leader) {
-        return Arrays.asList((Object[]) get(leader, LEADER + ".isr.followers.all"));
+        return Arrays.asList((Object[]) get(leader, ROLE + ".isr.followers.all"));
     }
 
     /** @param path names of fields, with dots in between */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param committed the longest log that was ever below a replica's high watermark, where consumers read
  * @param failed the values whose writes were answered with an error after their append
- * @param toleratedFailures how many more machines may lose power without any loss of committed records
+ * @param toleratedFailures how many more machines may lose unsynced records without any loss of committed ones
  * @param isLossPermitted whether more have, and no election can be sure to find the committed records
  * @param broken the first promise that was broken, as a sentence
  */
@@ -40,10 +40,25 @@ record ClientPromises(List<StoredValue> committed, String failed, int toleratedF
         if (answer.error() != Errors.NONE)
             return new ClientPromises(committed, failed + answer.value(), toleratedFailures, isLossPermitted,
                     broken);
-        boolean isCommitted = answer.offset() < committed.size()
-                && committed.get((int) answer.offset()).value() == answer.value();
-        return isCommitted || isLossPermitted ? this
+        return contains(committed, answer) || isLossPermitted ? this
                 : breaking("The write of %c is acknowledged, but not committed.".formatted(answer.value()));
+    }
+
+    /**
+     * As {@link #after}, for a write with {@code acks=1} that needs no commit.
+     *
+     * @param stored the records that the broker has written, and also synced if it has to
+     */
+    ClientPromises afterEarly(WriteAnswer answer, List<StoredValue> stored) {
+        if (answer.error() != Errors.NONE || contains(committed, answer))
+            return after(answer);
+        return contains(stored, answer) ? this
+                : breaking("The write of %c is acknowledged, but its leader has stored only %s."
+                        .formatted(answer.value(), stored));
+    }
+
+    private static boolean contains(List<StoredValue> log, WriteAnswer answer) {
+        return answer.offset() < log.size() && log.get((int) answer.offset()).value() == answer.value();
     }
 
     /**

@@ -4,11 +4,13 @@ import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.testing.model.broker.BrokerInput.FetchArrives;
 import io.tidemark.testing.model.cluster.LateRequest.LateFetch;
 import io.tidemark.testing.model.cluster.LateRequest.LateProposal;
+import io.tidemark.testing.model.controller.ControllerEvent.FlushMessagesChange;
 import io.tidemark.testing.model.controller.ControllerEvent.MinInsyncChanges;
 import io.tidemark.testing.model.controller.ControllerEvent.PreferredElection;
 import io.tidemark.testing.model.controller.ControllerEvent.ProposalArrives;
 import io.tidemark.testing.model.controller.ControllerEvent.ReplicasChange;
 import io.tidemark.testing.model.controller.ControllerEvent.WaitForLogsEnds;
+import io.tidemark.testing.model.controller.MetadataSnapshot;
 import java.util.List;
 
 /** What happens without a running broker's part in it: operators' actions, the controller's timer and late requests. */
@@ -21,6 +23,7 @@ record ControllerSteps(SearchScope scope, ModelState state, PossibleSteps steps)
             addLate(state.late().get(i), i + 1);
         for (int value = 1; value <= SearchScope.BROKERS.size(); value++)
             addMinInsync(value);
+        addFlushChange();
         for (List<Integer> target : scope.targets())
             steps.fault(Disturbance.REASSIGNMENT, next -> next.decide(new ReplicasChange(target)),
                     "An operator reassigns the partition to %s.", target);
@@ -32,7 +35,7 @@ record ControllerSteps(SearchScope scope, ModelState state, PossibleSteps steps)
     }
 
     private void endWait(NextState next) {
-        if (next.decide(new WaitForLogsEnds()).next().metadata().partition().hasLeader())
+        if (next.decide(new WaitForLogsEnds()).next().metadata().partition().hasLeader() && !scope.isSynced())
             next.changePromises(ClientPromises::permittingLoss);
     }
 
@@ -47,6 +50,13 @@ record ControllerSteps(SearchScope scope, ModelState state, PossibleSteps steps)
                 next.deliver(leader, new FetchArrives(fetch, true));
             }, "Late request %d arrives: a fetch of broker %d.", number, follower);
         }
+    }
+
+    private void addFlushChange() {
+        boolean isOff = state.metadata().optsOut();
+        steps.fault(Disturbance.FLUSH_CHANGE,
+                next -> next.decide(new FlushMessagesChange(isOff ? 1 : MetadataSnapshot.MANY_MESSAGES)),
+                "An operator turns syncs %s.", isOff ? "on" : "off");
     }
 
     /** A record is as safe as the lowest value that may have committed it. */

@@ -2,9 +2,9 @@ package io.tidemark.testing.model.cluster;
 
 /** What counts towards the faults of a {@link SearchScope}. Operators' actions do too, since they cannot go on for ever. */
 public enum Disturbance {
-    /** A process is killed, and its machine keeps what it has written. */
+    /** A process is killed. Its staged batches are lost, and its machine keeps what it has written. */
     KILL,
-    /** A machine loses power, and any number of the records that it has not flushed. */
+    /** A machine loses power, and any number of the records that it has not synced. */
     POWER_FAILURE,
     /** All machines do so at once. */
     BLACKOUT,
@@ -20,6 +20,8 @@ public enum Disturbance {
     LATE_FETCH,
     /** An operator sets {@code min.insync.replicas} to another value. */
     MIN_INSYNC_CHANGE,
+    /** An operator turns the syncs of the topic off or on, with {@code flush.messages}. */
+    FLUSH_CHANGE,
     /** An operator starts or cancels a reassignment. */
     REASSIGNMENT,
     /** The preferred leader is elected. */

@@ -24,15 +24,12 @@ record FetchSteps(SearchScope scope, ModelState state, PossibleSteps steps, int 
         List<ResponseInFlight> responses = state.node(id).responses();
         if (!responses.isEmpty())
             steps.progress(this::receive, "Broker %d receives its oldest response in flight.", id);
-        FetchPosition position = state.view(id).replica().position();
+        FetchPosition position = state.view(id).reportedPosition();
         if (position == null)
             return;
         int leader = position.leader();
-        steps.progress(next -> copy(next, position, ONE_RECORD), "Broker %d fetches from broker %d.", id,
-                leader);
-        if (state.view(leader).log().size() > position.fetchOffset() + 1)
-            steps.choice(next -> copy(next, position, Integer.MAX_VALUE),
-                    "Broker %d fetches all that it lacks from broker %d.", id, leader);
+        if (state.view(id).replica().position() != null)
+            addPlainFetches(position);
         steps.choice(next -> next.deliver(leader, new FetchArrives(fetchOf(position, ONE_RECORD), true)),
                 "Broker %d fetches from broker %d, and the response is lost.", id, leader);
         if (responses.size() < scope.responsesInFlight())
@@ -41,6 +38,15 @@ record FetchSteps(SearchScope scope, ModelState state, PossibleSteps steps, int 
         steps.fault(Disturbance.LATE_FETCH,
                 next -> next.addLate(new LateFetch(id, leader, fetchOf(position, ONE_RECORD))),
                 "A fetch of broker %d is delayed.", id);
+    }
+
+    private void addPlainFetches(FetchPosition position) {
+        int leader = position.leader();
+        steps.progress(next -> copy(next, position, ONE_RECORD), "Broker %d fetches from broker %d.", id,
+                leader);
+        if (state.view(leader).log().size() > position.fetchOffset() + 1)
+            steps.choice(next -> copy(next, position, Integer.MAX_VALUE),
+                    "Broker %d fetches all that it lacks from broker %d.", id, leader);
     }
 
     private void copy(NextState next, FetchPosition position, int maxBytes) {
@@ -57,9 +63,12 @@ record FetchSteps(SearchScope scope, ModelState state, PossibleSteps steps, int 
                 .requireNonNull(next.deliver(position.leader(), new FetchArrives(fetch, isNew)).fetched());
     }
 
-    /** The leader sends on from the end of what is in flight, whether or not the follower will accept that. */
+    /**
+     * The leader sends on from the end of what has arrived or is in flight, whether or not the follower will accept that.
+     * A follower that is syncing reports a position before that.
+     */
     private void sendAhead(NextState next, FetchPosition position) {
-        long sendOffset = position.fetchOffset();
+        long sendOffset = state.view(id).log().size();
         for (ResponseInFlight each : state.node(id).responses()) {
             if (each.position().leaderEpoch() == position.leaderEpoch())
                 sendOffset = Math.max(sendOffset,

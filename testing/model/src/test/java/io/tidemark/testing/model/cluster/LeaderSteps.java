@@ -42,7 +42,7 @@ record LeaderSteps(SearchScope scope, ModelState state, PossibleSteps steps, int
         if (state.writes() == scope.records())
             return;
         WriteArrives write = new WriteArrives((char) ('a' + state.writes()), scope.acks());
-        if (state.node(id).broker().on(write).next().view().log().size() > state.view(id).log().size())
+        if (state.node(id).broker().on(write).next().view().nextOffset() > state.view(id).nextOffset())
             steps.choice(next -> {
                 next.countWrite();
                 next.deliver(id, write);

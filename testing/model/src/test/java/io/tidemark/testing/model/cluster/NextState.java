@@ -3,6 +3,7 @@ package io.tidemark.testing.model.cluster;
 import io.tidemark.testing.model.broker.BrokerInput;
 import io.tidemark.testing.model.broker.BrokerInput.ImageArrives;
 import io.tidemark.testing.model.broker.BrokerOutput;
+import io.tidemark.testing.model.broker.BrokerView;
 import io.tidemark.testing.model.broker.KnownBroker.Reaction;
 import io.tidemark.testing.model.controller.ControllerEvent;
 import io.tidemark.testing.model.controller.ControllerState;
@@ -21,6 +22,7 @@ final class NextState {
     private static final Set<Errors> OUTDATED = Set.of(Errors.STALE_BROKER_EPOCH, Errors.FENCED_LEADER_EPOCH,
             Errors.INVALID_UPDATE_VERSION);
 
+    private final SearchScope scope;
     private final ModelNode[] nodes;
     private ControllerState controller;
     private List<LateRequest> late;
@@ -28,7 +30,8 @@ final class NextState {
     private int writes;
     private int faults;
 
-    NextState(ModelState from) {
+    NextState(SearchScope scope, ModelState from) {
+        this.scope = scope;
         nodes = from.nodes().toArray(new ModelNode[0]);
         controller = from.controller();
         late = from.late();
@@ -57,9 +60,12 @@ final class NextState {
     BrokerOutput deliver(int id, BrokerInput input) {
         Reaction reaction = node(id).broker().on(input);
         nodes[id - 1] = node(id).with(reaction.next());
-        promises = promises.afterReadOf(reaction.next().view());
+        BrokerView broker = reaction.next().view();
+        promises = promises.afterReadOf(broker);
         for (BrokerOutput.WriteAnswer each : reaction.output().writes())
-            promises = promises.after(each);
+            promises = scope.acknowledgesEarly()
+                    ? promises.afterEarly(each, scope.alwaysSyncs(id) ? broker.durableLog() : broker.log())
+                    : promises.after(each);
         return reaction.output();
     }
 

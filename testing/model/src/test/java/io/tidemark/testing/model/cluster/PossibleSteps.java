@@ -39,7 +39,7 @@ final class PossibleSteps {
 
     private void add(Consumer<NextState> effect, boolean isProgress, boolean isFault, String format,
             Object... arguments) {
-        NextState next = new NextState(state);
+        NextState next = new NextState(scope, state);
         effect.accept(next);
         if (!scope.hasOldImages())
             next.applyAllImages();

@@ -12,28 +12,49 @@ final class ProtocolProperties {
     private ProtocolProperties() {}
 
     /** Returns the first invariant that a state violates, or null. */
-    static @Nullable String violation(ModelState state) {
+    static @Nullable String violation(SearchScope scope, ModelState state) {
         String found = state.promises().broken();
         for (int id : SearchScope.BROKERS) {
-            found = found != null ? found : electableHasAllCommitted(state, state.view(id));
+            found = found != null ? found
+                    : electableHasAllCommitted(state, state.view(id), scope.alwaysSyncs(id));
             found = found != null ? found : fencedIsNotInSync(state.metadata(), id);
             found = found != null ? found
                     : logsAgree(state.view(id), state.view(id % SearchScope.BROKERS.size() + 1));
         }
+        found = found != null || !scope.isSynced() ? found : enoughAreElectable(scope, state);
         return found != null ? found : failedWritesAreNotCommitted(state);
     }
 
-    /** A broker that has lost power serves nothing before it registers, and the controller learns of the loss then. */
-    private static @Nullable String electableHasAllCommitted(ModelState state, BrokerView broker) {
+    /**
+     * A broker that syncs must have the records on its disk at all times, as if it lost power in every state. Another one
+     * may lack them after a power failure: it serves nothing before it registers, and the controller learns of the loss
+     * then.
+     */
+    private static @Nullable String electableHasAllCommitted(ModelState state, BrokerView broker,
+            boolean syncs) {
         PartitionImage partition = state.metadata().partition();
         List<StoredValue> committed = state.promises().committed();
         boolean isInSync = partition.isr().contains(broker.id());
+        List<StoredValue> log = syncs ? broker.durableLog() : broker.log();
         if ((!isInSync && !partition.eligibleLeaderReplicas().contains(broker.id()))
-                || broker.process().hasLostPower()
-                || ClientPromises.commonLength(broker.log(), committed) == committed.size())
+                || (!syncs && broker.process().hasLostPower())
+                || ClientPromises.commonLength(log, committed) == committed.size())
             return null;
-        return "Broker %d is in the %s with the log %s, but %s is committed.".formatted(broker.id(),
-                isInSync ? "ISR" : "ELR", broker.log(), committed);
+        return "Broker %d is in the %s with the %s %s, but %s is committed.".formatted(broker.id(),
+                isInSync ? "ISR" : "ELR", syncs ? "durable log" : "log", log, committed);
+    }
+
+    /**
+     * No failure takes the eligibility of a replica that syncs. So as many as the lowest {@code min.insync.replicas} can
+     * lead without the others, or one if reassignments change that number.
+     */
+    private static @Nullable String enoughAreElectable(SearchScope scope, ModelState state) {
+        PartitionImage partition = state.metadata().partition();
+        int electable = partition.isr().size() + partition.eligibleLeaderReplicas().size();
+        int required = scope.targets().isEmpty() ? Math.max(0, state.promises().toleratedFailures()) + 1 : 1;
+        return electable >= required ? null
+                : "All replicas sync, but only %d of them may lead instead of %d.".formatted(electable,
+                        required);
     }
 
     private static @Nullable String fencedIsNotInSync(MetadataSnapshot metadata, int id) {

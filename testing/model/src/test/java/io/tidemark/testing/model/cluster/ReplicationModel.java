@@ -2,6 +2,7 @@ package io.tidemark.testing.model.cluster;
 
 import io.tidemark.testing.model.broker.BrokerInput.EpochAssigned;
 import io.tidemark.testing.model.broker.BrokerInput.ImageArrives;
+import io.tidemark.testing.model.broker.BrokerInput.SyncCompletes;
 import io.tidemark.testing.model.broker.BrokerLearner;
 import io.tidemark.testing.model.broker.KnownBroker;
 import io.tidemark.testing.model.controller.ControllerState;
@@ -16,11 +17,12 @@ import org.jspecify.annotations.Nullable;
 /** All that can happen to a new partition within a scope. */
 public final class ReplicationModel implements StateSpace<ModelState> {
     private final SearchScope scope;
-    private final List<BrokerLearner> brokers = SearchScope.BROKERS.stream().map(BrokerLearner::new).toList();
+    private final List<BrokerLearner> brokers;
     private final ModelState initial;
 
     public ReplicationModel(SearchScope scope) {
         this.scope = scope;
+        brokers = SearchScope.BROKERS.stream().map(scope::setupOf).map(BrokerLearner::new).toList();
         ControllerState controller = new ModelledController().initial(SearchScope.BROKERS, scope.replicas(),
                 scope.topicConfig());
         MetadataSnapshot metadata = controller.metadata();
@@ -33,7 +35,10 @@ public final class ReplicationModel implements StateSpace<ModelState> {
     private static ModelNode started(KnownBroker broker, MetadataSnapshot metadata) {
         int id = broker.view().id();
         KnownBroker registered = broker.on(new EpochAssigned(metadata.broker(id).epoch())).next();
-        return new ModelNode(registered.on(new ImageArrives(metadata.seenBy(id))).next());
+        KnownBroker assigned = registered.on(new ImageArrives(metadata.seenBy(id))).next();
+        // A new log that syncs gets its marker by a flush.
+        return new ModelNode(assigned.view().storage().sync() == null ? assigned
+                : assigned.on(new SyncCompletes()).next());
     }
 
     @Override
@@ -47,6 +52,7 @@ public final class ReplicationModel implements StateSpace<ModelState> {
         for (int id : SearchScope.BROKERS) {
             new LeaderSteps(scope, state, steps, id).add();
             new FetchSteps(scope, state, steps, id).add();
+            new StorageSteps(state, steps, id).add();
             new SessionSteps(state, steps, id).add();
         }
         new ControllerSteps(scope, state, steps).add();
@@ -56,7 +62,7 @@ public final class ReplicationModel implements StateSpace<ModelState> {
 
     @Override
     public @Nullable String violation(ModelState state) {
-        return ProtocolProperties.violation(state);
+        return ProtocolProperties.violation(scope, state);
     }
 
     @Override

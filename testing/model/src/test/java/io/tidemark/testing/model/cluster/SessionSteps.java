@@ -33,7 +33,8 @@ record SessionSteps(ModelState state, PossibleSteps steps, int id) {
     }
 
     private void register(NextState next) {
-        next.decide(new BrokerRegisters(id, state.view(id).process().previousEpoch()));
+        BrokerView.ProcessView process = state.view(id).process();
+        next.decide(new BrokerRegisters(id, process.previousEpoch(), process.synced()));
         next.deliver(id, new EpochAssigned(next.metadata().broker(id).epoch()));
         next.change(id, node -> node.withImages(List.of(next.metadata().seenBy(id))));
     }

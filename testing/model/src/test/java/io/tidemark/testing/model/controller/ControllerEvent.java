@@ -1,6 +1,7 @@
 package io.tidemark.testing.model.controller;
 
 import io.tidemark.controller.call.LogEndReport;
+import io.tidemark.controller.call.SyncedReplicas;
 import java.util.List;
 import org.apache.kafka.common.message.AlterPartitionRequestData;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** What causes a decision of the controller. */
 public sealed interface ControllerEvent {
     /** A broker names the epoch of its previous process only if its disk shows that no write was lost. */
-    record BrokerRegisters(int broker, long previousEpoch) implements ControllerEvent {}
+    record BrokerRegisters(int broker, long previousEpoch,
+            SyncedReplicas synced) implements ControllerEvent {}
 
     record SessionExpires(int broker) implements ControllerEvent {}
 
@@ -24,6 +26,8 @@ public sealed interface ControllerEvent {
     record ProposalArrives(AlterPartitionRequestData request) implements ControllerEvent {}
 
     record MinInsyncChanges(int value) implements ControllerEvent {}
+
+    record FlushMessagesChange(long value) implements ControllerEvent {}
 
     /** A reassignment, or with null its cancellation. */
     record ReplicasChange(@Nullable List<Integer> replicas) implements ControllerEvent {}

@@ -3,6 +3,7 @@ package io.tidemark.testing.model.controller;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
+import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.PartitionImage;
 import java.util.HashMap;
 import java.util.List;
@@ -15,11 +16,16 @@ import org.apache.kafka.common.Uuid;
 /** An image of a cluster with one partition. Equal contents share one instance, so it is compared by identity. */
 public final class MetadataSnapshot {
     public static final TopicIdPartition PARTITION = new TopicIdPartition(new Uuid(7, 7), 0, "model");
+    public static final String FLUSH_MESSAGES = "flush.messages";
+    /** A value of {@link #FLUSH_MESSAGES} that no scope reaches. */
+    public static final long MANY_MESSAGES = Long.MAX_VALUE;
     static final String MIN_INSYNC = "min.insync.replicas";
 
     private final ClusterImage image;
     private final PartitionImage partition;
     private final int minInsync;
+    /** Empty if the topic leaves it to each broker. */
+    private final String flushMessages;
     private final Map<List<Object>, MetadataSnapshot> alike;
     private final Map<Integer, MetadataSnapshot> seenBy = new HashMap<>();
 
@@ -28,9 +34,9 @@ public final class MetadataSnapshot {
         this.alike = alike;
         this.image = image;
         partition = Objects.requireNonNull(image.topics().partition(PARTITION.topicId(), 0));
-        minInsync = Integer.parseInt(Objects
-                .requireNonNull(
-                        image.configs().of(ConfigResource.topic(PARTITION.topic())).value(MIN_INSYNC)));
+        Map<String, String> config = image.configs().of(ConfigResource.topic(PARTITION.topic())).values();
+        minInsync = Integer.parseInt(Objects.requireNonNull(config.get(MIN_INSYNC)));
+        flushMessages = config.getOrDefault(FLUSH_MESSAGES, "");
     }
 
     public ClusterImage image() {
@@ -45,13 +51,23 @@ public final class MetadataSnapshot {
         return Objects.requireNonNull(image.brokers().broker(id));
     }
 
+    /** Returns an image that has the present registration of a broker, and no topic. */
+    public ClusterImage withOnlyBroker(int id) {
+        return ClusterImage.EMPTY.replay(List.of(Events.registered(id, broker(id).epoch())), 1).after();
+    }
+
     public int minInsync() {
         return minInsync;
     }
 
+    /** Returns whether the topic's own config turns syncs off. */
+    public boolean optsOut() {
+        return !flushMessages.isEmpty() && !flushMessages.equals("1");
+    }
+
     /** Returns all that the model's decisions change in an image, except its offset. */
     List<Object> content() {
-        return List.of(partition, List.copyOf(image.brokers().all()), minInsync);
+        return List.of(partition, List.copyOf(image.brokers().all()), minInsync, flushMessages);
     }
 
     /**
@@ -67,7 +83,7 @@ public final class MetadataSnapshot {
         boolean mustReport = partition.isr().isEmpty()
                 && !partition.eligibleLeaderReplicas().contains(follower);
         return List.of(follower, broker(follower).epoch(), partition.leader(), partition.leaderEpoch(),
-                partition.replicas().contains(follower), mustReport, minInsync);
+                partition.replicas().contains(follower), mustReport, minInsync, flushMessages);
     }
 
     @Override

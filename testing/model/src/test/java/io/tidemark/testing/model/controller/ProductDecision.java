@@ -27,6 +27,7 @@ import io.tidemark.controller.lifecycle.LogEndReports;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.testing.model.controller.ControllerEvent.BrokerRegisters;
+import io.tidemark.testing.model.controller.ControllerEvent.FlushMessagesChange;
 import io.tidemark.testing.model.controller.ControllerEvent.LogEndArrives;
 import io.tidemark.testing.model.controller.ControllerEvent.MinInsyncChanges;
 import io.tidemark.testing.model.controller.ControllerEvent.PreferredElection;
@@ -79,9 +80,9 @@ final class ProductDecision {
 
     void take(ControllerEvent event) {
         switch (event) {
-            case BrokerRegisters(int id, long previousEpoch) ->
+            case BrokerRegisters(int id, long previousEpoch, var synced) ->
                 sweep(new RegisterBrokerSweep(metadata.image(),
-                        Events.registration(id, 1).build(), previousEpoch == epochOf(id)));
+                        Events.registration(id, 1).build(), previousEpoch == epochOf(id), synced));
             case SessionExpires(int id) -> sweep(new FenceBrokerSweep(id, epochOf(id)));
             case SessionBegins(int id) -> sweep(new UnfenceSweep(id, epochOf(id)));
             case ShutdownBegins(int id) -> sweep(new ControlledShutdownSweep(id, epochOf(id)));
@@ -92,7 +93,8 @@ final class ProductDecision {
                 sweep(UncleanElectionSweep.ofAllTopics());
             }
             case ProposalArrives(var request) -> response = decide(new AlterPartition(), request);
-            case MinInsyncChanges(int value) -> decide(new IncrementalAlterConfigs(), minInsync(value));
+            case MinInsyncChanges(int value) -> configure(MetadataSnapshot.MIN_INSYNC, value);
+            case FlushMessagesChange(long value) -> configure(MetadataSnapshot.FLUSH_MESSAGES, value);
             case ReplicasChange(var replicas) ->
                 decide(new AlterPartitionReassignments(), reassignment(replicas));
             case PreferredElection _ ->
@@ -121,14 +123,14 @@ final class ProductDecision {
                 .with(BrokerReports.of(logEnds));
     }
 
-    private static IncrementalAlterConfigsRequestData minInsync(int value) {
+    private void configure(String key, long value) {
         AlterConfigsResource topic = new AlterConfigsResource()
                 .setResourceType(ConfigResource.Type.TOPIC.id())
                 .setResourceName(PARTITION.topic());
-        topic.configs().add(new AlterableConfig().setName(MetadataSnapshot.MIN_INSYNC).setValue("" + value));
+        topic.configs().add(new AlterableConfig().setName(key).setValue("" + value));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(topic);
-        return request;
+        decide(new IncrementalAlterConfigs(), request);
     }
 
     private static AlterPartitionReassignmentsRequestData reassignment(@Nullable List<Integer> replicas) {

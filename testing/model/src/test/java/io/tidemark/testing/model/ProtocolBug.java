@@ -2,12 +2,14 @@ package io.tidemark.testing.model;
 
 import static io.tidemark.testing.model.cluster.Disturbance.BLACKOUT;
 import static io.tidemark.testing.model.cluster.Disturbance.FENCING;
+import static io.tidemark.testing.model.cluster.Disturbance.FLUSH_CHANGE;
 import static io.tidemark.testing.model.cluster.Disturbance.LAG;
 import static io.tidemark.testing.model.cluster.Disturbance.LATE_PROPOSAL;
 import static io.tidemark.testing.model.cluster.Disturbance.MIN_INSYNC_CHANGE;
 import static io.tidemark.testing.model.cluster.Disturbance.POWER_FAILURE;
 import static io.tidemark.testing.model.cluster.Disturbance.REASSIGNMENT;
 import static io.tidemark.testing.model.cluster.SearchScope.optedOut;
+import static io.tidemark.testing.model.cluster.SearchScope.synced;
 
 import io.tidemark.broker.sim.mutation.ClusterMutations;
 import io.tidemark.sim.mutation.SourceChange;
@@ -88,6 +90,31 @@ enum ProtocolBug {
     ELIGIBLE_AFTER_LOWER_MINIMUM(optedOut(1).then(LAG).then(MIN_INSYNC_CHANGE),
             "controller.decision.config.EligibleReplicaCleanup",
             Map.of("if (partition.eligibleLeaderReplicas().isEmpty())", "if (true)")),
+
+    // The rules of synced writes.
+
+    FOLLOWER_REPORTS_LOG_END(synced(1).withTwoReplicas().withResponsesInFlight(1),
+            "a follower reports records while it syncs them"),
+    LEADER_COUNTS_UNSYNCED(synced(1).withTwoReplicas(), "a leader commits records while it syncs them"),
+    SYNC_COVERS_LATER_RECORDS(synced(2).withTwoReplicas(), "replication.log.LogFlushing",
+            Map.of("advanceRecoveryPoint(flush.upTo())", "advanceRecoveryPoint(offsets.logEndOffset())")),
+    ACKS_ONE_BEFORE_SYNC(synced(1).withTwoReplicas().withAcks(1).withMinAcks("0"),
+            "replication.partition.LeaderAppends",
+            Map.of("produce.requiredOffset() <= local.replicatedOffset() && ", "")),
+    FOLLOWER_REPORTS_STAGED(optedOut(1).withTwoReplicas().withStagedWrites(),
+            "replication.partition.Follower",
+            Map.of("registration.hasLeader() && staged == null", "registration.hasLeader()",
+                    "positionAt(local.log().logEndOffset())", "positionAt(local.log().nextOffset())")),
+    SYNCED_REPLICA_NOT_ELIGIBLE(synced(0).withTwoReplicas().then(BLACKOUT),
+            "a synced replica is not eligible after a power failure"),
+    OPTED_OUT_STAYS_ELIGIBLE(optedOut(1).withTwoReplicas().then(POWER_FAILURE),
+            "replication.directory.PreviousRun",
+            Map.of("if (LogMarker.SYNCED.isSet(disk, log))", "if (true)")),
+    MARKER_REMOVED_LATE(synced(1).withTwoReplicas().then(FLUSH_CHANGE).then(POWER_FAILURE),
+            "replication.log.LogFlushing",
+            Map.of("isMarked || flushesEveryRecord()", "flushesEveryRecord()")),
+    MARKER_REMOVAL_NOT_SYNCED(synced(1).withTwoReplicas().then(FLUSH_CHANGE).then(POWER_FAILURE),
+            "replication.log.LogFlush", Map.of("marking != Marking.SET_UNSYNCED", "marking == Marking.SET")),
 
     // Bugs of release 1.1.0 that the search has found.
 

@@ -391,7 +391,8 @@ class ProduceApiTest {
         assertThat(error(only(broker.sendAndReceive(ApiKeys.PRODUCE, BY_ID_VERSION, request))))
                 .isEqualTo(Errors.REQUEST_TIMED_OUT);
         assertThat(error(
-                only(broker.sendAndReceive(ApiKeys.PRODUCE, BY_ID_VERSION, request.setAcks((short) 1).setTimeoutMs(30_000)))))
+                only(broker.sendAndReceive(ApiKeys.PRODUCE, BY_ID_VERSION,
+                        request.setAcks((short) 1).setTimeoutMs(30_000)))))
                 .isEqualTo(Errors.NONE);
     }
 

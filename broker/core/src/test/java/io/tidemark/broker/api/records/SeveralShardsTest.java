@@ -147,7 +147,8 @@ class SeveralShardsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void followerGetsTheHugeBatchesOfSeveralShardsOneByOne(boolean isPipelined) throws Exception {
-        try (TestBroker broker = new TestBroker(root, "num.shards=2", "message.max.bytes=20000000", "min.acks=1");
+        try (TestBroker broker = new TestBroker(root, "num.shards=2", "message.max.bytes=20000000",
+                "min.acks=1");
                 RawClient follower = broker.connect()) {
             Uuid[] ids = new Uuid[2];
             for (int i = 0; i < ids.length; i++) {

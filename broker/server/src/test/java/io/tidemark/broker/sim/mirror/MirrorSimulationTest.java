@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -17,17 +19,22 @@ class MirrorSimulationTest {
     private static final int SEEDS = 300;
     private static final int SEEDS_WITH_MIGRATIONS = 20;
 
+    /** Only one seed in some hundreds ends with a copy that differs from its source. */
+    private static final List<Long> SEEDS_WITH_DIFFERENT_COPY = List.of(663L, 708L);
+
     @Test
     void aCopyHasOneHistoryOfItsSourceAndKeepsItsOwnWritesAfterThePromotion() {
         Map<Situation, Long> counts = new EnumMap<>(Situation.class);
 
-        int seeds = Seeds.forEach("mirrors", SEEDS, 5_000,
-                seed -> new MirrorWorld(seed).run()
-                        .forEach((situation, count) -> counts.merge(situation, count, Long::sum)));
+        LongConsumer run = seed -> new MirrorWorld(seed).run()
+                .forEach((situation, count) -> counts.merge(situation, count, Long::sum));
+        int seeds = Seeds.forEach("mirrors", SEEDS, 5_000, run::accept);
 
         System.err.println("mirrors, " + seeds + " seeds: " + counts);
-        if (seeds >= SEEDS)
+        if (seeds >= SEEDS) {
+            SEEDS_WITH_DIFFERENT_COPY.forEach(run::accept);
             assertThat(counts).containsOnlyKeys(Situation.values());
+        }
     }
 
     @Test

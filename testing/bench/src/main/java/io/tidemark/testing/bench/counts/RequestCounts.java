@@ -2,6 +2,7 @@ package io.tidemark.testing.bench.counts;
 
 import io.tidemark.testing.bench.load.LoadTopic;
 import io.tidemark.testing.bench.load.ShardActivity;
+import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,10 +18,12 @@ public final class RequestCounts {
     /** They share the followers' fetch sessions with the written partition, and must add no work. */
     private static final int IDLE_PARTITIONS = 120;
 
+    private static final int IDLE_MS = 2_000;
+
     /**
      * The work of the shards for one record.
      *
-     * @param handOvers NaN if the nodes do not count them
+     * @param handOvers without those of idle nodes; NaN if the nodes do not count them
      */
     public record Work(double allocatedBytes, double wakeUps, double handOvers) {}
 
@@ -40,12 +43,21 @@ public final class RequestCounts {
                 LoadTopic topic = path.createTopic(cluster, configs)) {
             path.run(topic, RECORDS);
             Work before = workSoFar();
+            long beginNanos = System.nanoTime();
             path.run(topic, RECORDS);
             Work after = workSoFar();
+            double idleHandOvers = (System.nanoTime() - beginNanos) * idleHandOversPerNano(after);
             return new Work((after.allocatedBytes - before.allocatedBytes) / RECORDS,
                     (after.wakeUps - before.wakeUps) / RECORDS,
-                    (after.handOvers - before.handOvers) / RECORDS);
+                    (after.handOvers - before.handOvers - idleHandOvers) / RECORDS);
         }
+    }
+
+    /** A node's timers hand tasks to its shards all the time, so a run that a busy machine slows down has more of them. */
+    private double idleHandOversPerNano(Work now) throws Exception {
+        long beginNanos = System.nanoTime();
+        Pause.ms(IDLE_MS);
+        return (workSoFar().handOvers - now.handOvers) / (System.nanoTime() - beginNanos);
     }
 
     private Work workSoFar() throws Exception {

@@ -128,9 +128,8 @@ abstract class ForeignGroupCases {
         GroupFailover.Result result = result(grouping);
         reporter.publishEntry(grouping.toString(), "moved within " + result.movedMs() + " ms");
         assertThat(result.skipped()).as("records that nobody read").isEmpty();
-        if (grouping.library().keepsItsPlaceInARebalance())
-            assertThat(result.readAgain()).as("records that were read after they had been committed")
-                    .isEmpty();
+        assertThat(result.readAgain()).as("records that were read after they had been committed")
+                .hasSizeLessThanOrEqualTo(grouping.library().maxReadAgainInARebalance());
         assertThat(result.movedMs()).isLessThan(SESSION_TIMEOUT_MS + SLACK_MS);
     }
 

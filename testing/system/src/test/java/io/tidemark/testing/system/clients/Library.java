@@ -38,11 +38,12 @@ enum Library {
     }
 
     /**
-     * Whether a member that keeps a partition in a rebalance continues at its position. One client fetches the
-     * committed offset while it still has buffered records; it returns and commits those, and then reads them again.
+     * Returns how many records a member may commit in a rebalance and then read again, because it has fetched the
+     * committed offsets before. One client does so with all records that it has buffered. kafka-go sends the commit that
+     * the application is waiting for only in the next generation.
      */
-    boolean keepsItsPlaceInARebalance() {
-        return this != PLATFORMATIC;
+    int maxReadAgainInARebalance() {
+        return this == PLATFORMATIC ? Integer.MAX_VALUE : this == KAFKA_GO ? 1 : 0;
     }
 
     /**

@@ -20,7 +20,7 @@ final class FailoverMutations {
     static final List<Mutation> ALL = List.of(
             new Mutation("a leader acknowledges acks=1 without a lease",
                     FailoverScenario.CutOff.class, 0, PARTITION + "LeaderAppends",
-                    "&& isr.holdsLease())))", ")))"),
+                    "!produces.isEmpty() && isCertainToLead()", "!produces.isEmpty()"),
             new Mutation("the controllers' lease lasts longer than the session",
                     FailoverScenario.Paused.class, 0, REPLICA + "ControllerContact",
                     "leaseMs() + delayMs", "3 * sessionMs() + delayMs"),

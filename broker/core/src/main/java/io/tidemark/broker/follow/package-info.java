@@ -19,7 +19,8 @@
  *
  * <p><b>Pipelined fetches.</b> A distant one has several in flight ({@link io.tidemark.broker.follow.FetchPipeline}), and
  * the leader continues each partition after what it has sent. {@link io.tidemark.broker.follow.FollowedPartitions}
- * applies a piece only if it begins at the end of the log.
+ * applies a piece only if it begins at the end of the log. A near fetcher has two in flight while its followers sync,
+ * which is the default: one brings more records, and the other reports the offset that is on disk.
  *
  * <p><b>Batching.</b> After a response with many records, the next request makes the leader wait a moment for more:
  * fewer and larger fetches and writes leave more processor time for producers. At low throughput records are fetched

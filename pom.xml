@@ -23,6 +23,7 @@
     <module>common/core</module>
     <module>common/schema</module>
     <module>common/admin</module>
+    <module>replication/journal</module>
     <module>replication/log</module>
     <module>replication/tier</module>
     <module>replication/partition</module>

@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A disk whose {@link DiskFile#writeBack} has a rate. Each call returns at once, and the
@@ -50,14 +51,21 @@ public final class RatedDisk extends ForwardingDisk {
         });
     }
 
-    /** Returns the bytes that were appended and not written back. Neither a force nor a deletion reduces them. */
+    /** Returns the bytes of segments that were written and not written back. Neither a force nor a deletion reduces them. */
     public long dirtyBytes() {
         return dirtyBytes;
     }
 
     @Override
     public DiskFile open(Path file, Mode mode) throws IOException {
-        return new RatedFile(disk.open(file, mode));
+        DiskFile open = disk.open(file, mode);
+        return file.toString().endsWith(".log") ? new RatedFile(open) : open;
+    }
+
+    /** All writes pass through the page cache, since only that has a rate. */
+    @Override
+    public @Nullable DiskFile openDirect(Path file) {
+        return null;
     }
 
     private final class RatedFile extends ForwardingDiskFile {
@@ -76,6 +84,12 @@ public final class RatedDisk extends ForwardingDisk {
         public void append(ByteBuffer buffer) throws IOException {
             dirtyBytes += buffer.remaining();
             file.append(buffer);
+        }
+
+        @Override
+        public void overwrite(ByteBuffer source, long position) throws IOException {
+            dirtyBytes += source.remaining();
+            file.overwrite(source, position);
         }
 
         @Override

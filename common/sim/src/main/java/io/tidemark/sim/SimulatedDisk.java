@@ -2,11 +2,14 @@ package io.tidemark.sim;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.FileIdentity;
+import io.tidemark.common.port.ForwardingDiskFile;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.sim.SimulatedNamespace.Binding;
 import io.tidemark.sim.SimulatedNamespace.Name;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -164,6 +167,27 @@ public final class SimulatedDisk implements Disk {
         if (mode == Mode.APPEND && names.find(file) == null)
             create(file);
         return new SimulatedDiskFile(this, file(file), file, mode, incarnation);
+    }
+
+    /** Its writes need whole blocks, and leave no page in the cache. */
+    @Override
+    public DiskFile openDirect(Path file) throws IOException {
+        return new ForwardingDiskFile(open(file, Mode.APPEND)) {
+            @Override
+            public void overwrite(ByteBuffer source, long position) throws IOException {
+                overwrite(List.of(source), position);
+            }
+
+            @Override
+            public void overwrite(List<ByteBuffer> sources, long position) throws IOException {
+                ByteBuffer all = ByteBuffer.allocate(sources.stream().mapToInt(ByteBuffer::remaining).sum());
+                sources.forEach(all::put);
+                if (position % DIRECT_BLOCK_BYTES != 0 || all.capacity() % DIRECT_BLOCK_BYTES != 0)
+                    throw new IllegalArgumentException(all.capacity() + " bytes at " + position);
+                file.overwrite(all.flip(), position);
+                file.evict(position, all.capacity());
+            }
+        };
     }
 
     private void create(Path file) throws IOException {

@@ -149,6 +149,7 @@ public final class SimulatedDiskFile implements DiskFile {
     public void evict(long position, long length) throws IOException {
         synchronized (disk) {
             requireOpen();
+            file.evict(position, length);
             disk.pageCache().evict(file, position, length);
         }
     }

@@ -119,6 +119,19 @@ final class SimulatedFile implements SimulatedInode {
         forceFailed = true;
     }
 
+    /** Drops the clean pages that lie wholly in a range: those that a force has failed to write are lost. */
+    void evict(long position, long length) {
+        if (!forceFailed)
+            return;
+        durable = grown(durable, size);
+        for (int page = (int) Math.ceilDiv(position, pageBytes); (page + 1L) * pageBytes <= position + length
+                && page * pageBytes < size; page++) {
+            int start = page * pageBytes;
+            if (!dirtyPages.get(page))
+                System.arraycopy(durable, start, current, start, Math.min(pageBytes, size - start));
+        }
+    }
+
     void flipBit(long bitIndex) {
         int at = (int) (bitIndex / 8);
         if (bitIndex < 0 || at >= size)

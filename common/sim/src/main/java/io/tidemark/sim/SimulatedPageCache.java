@@ -3,10 +3,10 @@ package io.tidemark.sim;
 import io.tidemark.common.port.DiskFile;
 import java.nio.file.Path;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedPageCache {
     private final int pageBytes;
     private final SimulatedNamespace names;
-    private final Map<SimulatedFile, BitSet> evicted = new HashMap<>();
+    private final Map<SimulatedFile, BitSet> evicted = new WeakHashMap<>();
 
     /** The names that were looked up since all were evicted; null before that. */
     private @Nullable Set<Path> cachedNames;

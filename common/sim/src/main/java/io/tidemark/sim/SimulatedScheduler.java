@@ -161,15 +161,6 @@ public final class SimulatedScheduler {
             Objects.requireNonNull(running(), "only a task can block").block(done);
     }
 
-    /** As {@link #await(CompletableFuture)}, for a limited time; returns whether the future is complete. */
-    public boolean await(CompletableFuture<?> done, long timeoutMs) {
-        CompletableFuture<Boolean> ended = done.thenApply(_ -> true);
-        Shard.Timer timer = timeouts.schedule(timeoutMs, () -> ended.complete(false));
-        await(ended);
-        timer.cancel();
-        return done.isDone();
-    }
-
     private boolean run(BooleanSupplier condition, long untilNanos, long maxSteps) {
         requireOwnThread();
         long lastStep = steps + maxSteps;

@@ -307,7 +307,7 @@ final class FollowedPartitions {
     }
 
     private void apply(Followed entry, FetchPosition position, LeaderResponse leaderResponse) {
-        if (leaderResponse.records().hasRemaining() && entry.partition.isSynced())
+        if (leaderResponse.records().hasRemaining() && entry.partition.awaitsDisk())
             pipeline.overlapWithSyncs();
         owner.received(entry.key, leaderResponse.records().remaining());
         boolean goOn = entry.partition.fetching().fetched(position, leaderResponse);

@@ -8,7 +8,6 @@ import io.tidemark.common.wire.SendPart;
 import io.tidemark.replication.pages.CachedPages;
 import io.tidemark.replication.pages.ReadPriority;
 import io.tidemark.replication.record.LogRegion;
-import io.tidemark.replication.record.MemoryFile;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -155,12 +154,14 @@ final class WaitingResponses {
 
     /** Sends or loads a piece of the first part; returns how much of the turn's {@link #PIECE_BYTES} that has used. */
     private int send(LogRegion records) throws IOException {
-        if (records.openFile() instanceof MemoryFile)
+        long inFile = records.openFile().bufferedFrom() - records.position() - done;
+        if (inFile <= 0)
             return copy(records);
         CachedPages pages = records.file().pages();
         boolean isBackfill = pages != null && pages.isBeforeLoaded(records.position())
                 && !connection.isBroker();
-        int count = Math.min(isBackfill ? BACKFILL_PIECE_BYTES : FILE_PIECE_BYTES, records.bytes() - done);
+        int count = Math.min(isBackfill ? BACKFILL_PIECE_BYTES : FILE_PIECE_BYTES,
+                (int) Math.min(inFile, records.bytes() - done));
         if (count == 0) {
             advance(0);
         } else if (!records.isCached(done, count)) {
@@ -174,7 +175,7 @@ final class WaitingResponses {
         return isBackfill ? count : PIECE_BYTES / FILE_PIECES_PER_TURN;
     }
 
-    /** Sends a piece of records that are in no file of the kernel. */
+    /** Sends a piece of records that this process has in its memory. */
     private int copy(LogRegion records) throws IOException {
         int count = Math.min(PIECE_BYTES, records.bytes() - done);
         ByteBuf piece = channel.alloc().directBuffer(count, count);

@@ -8,6 +8,8 @@ import io.tidemark.common.port.IoSupplier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the operations that open or change files. {@link #syncFileSystem} is left out, since it takes long on a
@@ -39,6 +41,14 @@ final class MeteredDisk extends ForwardingDisk {
     @Override
     public DiskFile createUncached(Path file) throws IOException {
         return metered(file, () -> disk.createUncached(file));
+    }
+
+    @Override
+    public @Nullable DiskFile openDirect(Path file) throws IOException {
+        DirectoryMeters meters = latency.metersOf(file);
+        DiskFile direct = meters.of(MeteredOperation.FILE)
+                .<@Nullable DiskFile>call(() -> disk.openDirect(file));
+        return direct == null ? null : new MeteredFile(direct, meters);
     }
 
     @Override
@@ -101,6 +111,11 @@ final class MeteredDisk extends ForwardingDisk {
         @Override
         public void overwrite(ByteBuffer source, long position) throws IOException {
             meters.of(MeteredOperation.WRITE).run(() -> file.overwrite(source, position));
+        }
+
+        @Override
+        public void overwrite(List<ByteBuffer> sources, long position) throws IOException {
+            meters.of(MeteredOperation.WRITE).run(() -> file.overwrite(sources, position));
         }
 
         @Override

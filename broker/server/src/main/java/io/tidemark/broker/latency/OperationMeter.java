@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures one kind of operation in one directory, including those that have not returned yet. Safe on any thread,
@@ -58,7 +59,7 @@ final class OperationMeter {
         return clock.monotonicNanos() - originNanos;
     }
 
-    <T> T call(IoSupplier<T> operation) throws IOException {
+    <T extends @Nullable Object> T call(IoSupplier<T> operation) throws IOException {
         long beginNanos = nowNanos();
         int slot = claimSlot(beginNanos);
         try {

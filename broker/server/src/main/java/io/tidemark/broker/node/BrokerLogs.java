@@ -6,6 +6,7 @@ import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.LogKeys;
 import io.tidemark.common.config.key.ThreadKeys;
+import io.tidemark.common.disk.DiskThreads;
 import io.tidemark.common.disk.PacedDisk;
 import io.tidemark.common.disk.WriteLimits;
 import io.tidemark.common.port.Disk;
@@ -17,6 +18,8 @@ import io.tidemark.replication.cold.ColdReads;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.directory.MetaProperties;
+import io.tidemark.replication.journal.TailDisk;
+import io.tidemark.replication.journal.TailLimits;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.pages.ReadPriority;
@@ -37,8 +40,8 @@ import java.util.stream.Stream;
 
 /** Identifies and opens the log directories of a node. */
 final class BrokerLogs {
-    /** A segment's log and its two indexes. */
-    private static final int FILES_PER_SEGMENT = 3;
+    /** A segment's log, once more for direct I/O, and its two indexes. */
+    private static final int FILES_PER_SEGMENT = 4;
 
     /** The part of the process's file descriptors that segments may use; the rest is for connections. */
     private static final int SEGMENT_FILES_PERCENT = 75;
@@ -81,7 +84,7 @@ final class BrokerLogs {
         LogConfig untilAssigned = LogConfig.DEFAULT
                 .withProducerIdExpirationMs(
                         StoredRecoverySetting.producerExpirationMs(config, environment.disk()));
-        PacedDisk disk = pacedDisk(config, environment, shards);
+        TailDisk disk = tailDisk(config, environment, shards);
         List<LogEnvironment> owners = ofShards(environment, disk, shards, maxOpen, producers,
                 config.logDirs());
         LogStore.Setup setup = new LogStore.Setup(disk, environment.clock(),
@@ -92,7 +95,6 @@ final class BrokerLogs {
         try {
             LogStore store = LogStore.open(setup, config.logDirs(), config.nodeId(), clusterId);
             refuseIfAllFailed(store);
-            store.directories().forEach(each -> each.paceBy(disk.writesTo(each.path())));
             return store;
         } catch (LogDirectoryRefusedException e) {
             throw new NodeStartException(Stream.concat(Stream.of(String.valueOf(e.getMessage())),
@@ -141,12 +143,16 @@ final class BrokerLogs {
                 .with(ColdReads.of(shard, disk, environment.clock(), keptBytes, threadsOf))).toList();
     }
 
-    private static PacedDisk pacedDisk(NodeConfig config, NodeEnvironment environment,
+    private static TailDisk tailDisk(NodeConfig config, NodeEnvironment environment,
             List<? extends Shard> shards) {
-        WriteLimits limits = WriteLimits.of(config.get(LogKeys.LOG_DIR_MAX_DIRTY_BYTES),
-                config.logDirs().size(), shards.size(), config.get(ThreadKeys.NUM_DISK_THREADS),
-                config.get(LogKeys.LOG_DIR_QUEUED_WRITES_ENABLE));
-        return new PacedDisk(environment.disk(), config.logDirs(), shards, limits, environment.clock(),
-                environment.faults());
+        List<Path> directories = config.logDirs();
+        int diskThreads = config.get(ThreadKeys.NUM_DISK_THREADS);
+        DiskThreads threads = DiskThreads.of(environment.faults());
+        PacedDisk paced = new PacedDisk(environment.disk(), directories,
+                WriteLimits.of(config.get(LogKeys.LOG_DIR_MAX_DIRTY_BYTES), directories.size(), diskThreads),
+                environment.clock(), threads);
+        return new TailDisk(paced, directories, shards,
+                new TailDisk.Setup(TailLimits.of(directories.size(), diskThreads), environment.clock(),
+                        environment.randomness(), shards.getFirst(), threads));
     }
 }

@@ -79,7 +79,8 @@ final class DiskService implements BrokerService {
 
     @Override
     public List<MetricSource> metrics() {
-        return List.of(this::addTo, this::addDirtyBytes, context.environment().clock()::addTo);
+        return List.of(this::addTo, this::addDirtyBytes, new WriterMetrics(directories),
+                context.environment().clock()::addTo);
     }
 
     private void addTo(MetricPage page) {

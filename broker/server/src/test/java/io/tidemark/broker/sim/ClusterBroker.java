@@ -23,6 +23,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.peer.Allowance;
+import io.tidemark.common.port.Disk;
 import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.controller.call.LogEndReport;
@@ -31,6 +32,7 @@ import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.directory.SyncedLogs;
 import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.SimulatedTails;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.partition.SimulatedReplicas;
@@ -129,9 +131,9 @@ public final class ClusterBroker {
             Executor io = process.pool(name + " io", IO_THREADS, MAX_WAITING_IO, world.seed.ioDelayMs());
             long diskRate = world.clients.diskBytesPerSecond(id);
             ratedDirectory = diskRate == 0 ? null
-                    : new RatedLogDirectory(disk, DATA, diskRate, process, shards, world.scheduler.clock());
+                    : new RatedLogDirectory(disk, DATA, diskRate, process, world.scheduler.clock());
             store = ratedDirectory == null ? openLogs()
-                    : ratedDirectory.openLogs(id, random, world.faults, OPEN_SEGMENTS);
+                    : ratedDirectory.openLogs(id, shards, random, world.faults, OPEN_SEGMENTS);
             contact = new ControllerContact(world.scheduler.clock(), world.controller.sessionMs(),
                     new Allowance(world.scheduler.clock(), () -> 0));
             images = new MetadataCache(world.configOf(id), contact);
@@ -168,7 +170,10 @@ public final class ClusterBroker {
         private LogStore openLogs() {
             // One owner for all shards, which run on one thread anyway: a store closes the logs of several owners
             // with threads of its own.
-            return SimulatedReplicas.store(id, disk, world.scheduler.clock(), random, world.faults,
+            Disk tails = SimulatedTails.on(disk, List.of(DATA), shards, SimulatedTails.USUAL,
+                    world.scheduler.clock(), random,
+                    SimulatedTails.threads(process, world.scheduler, world.seed.ioDelayMs()));
+            return SimulatedReplicas.store(id, tails, world.scheduler.clock(), random, world.faults,
                     OPEN_SEGMENTS,
                     LogConfig.DEFAULT, List.of(DATA));
         }
@@ -351,7 +356,7 @@ public final class ClusterBroker {
         }
 
         private void close() {
-            store.closeCleanly(epoch);
+            process.shard("main").run(() -> store.closeCleanly(epoch));
             if (disk.isCrashed())
                 return;
             process.kill();

@@ -12,9 +12,12 @@ import org.jspecify.annotations.Nullable;
  * <p><b>What survives a power failure</b>: the bytes of a file that were there at its last {@link DiskFile#force}, and
  * the names in a directory (creations, renames, deletions) that were there at its last {@link #syncDirectory}. Anything
  * later may survive wholly, partly, or not at all. A crash of the process alone loses nothing that a method has
- * returned from.
+ * returned from, except what a shard has left in the tail of a log.
  */
 public interface Disk {
+    /** The unit of the writes to a file of {@link #openDirect}. */
+    int DIRECT_BLOCK_BYTES = 4096;
+
     /** How a file is opened. */
     enum Mode {
         /** For reading; the file must exist. */
@@ -40,6 +43,22 @@ public interface Disk {
      */
     default DiskFile createUncached(Path file) throws IOException {
         return open(file, Mode.APPEND);
+    }
+
+    /**
+     * Opens an existing file for {@link DiskFile#overwrite} of whole blocks past the system's page cache. Returns
+     * null where the system cannot do that.
+     */
+    default @Nullable DiskFile openDirect(Path file) throws IOException {
+        return null;
+    }
+
+    /**
+     * Runs work that changes files and waits for that, although it may be on a shard. The disk of a broker asserts that a
+     * shard waits for no other change. This is for the rare steps that correct damage, and need the state of their log.
+     */
+    default void blockShard(IoAction work) throws IOException {
+        work.run();
     }
 
     /** Lists a directory, in no particular order. The directory must exist. */

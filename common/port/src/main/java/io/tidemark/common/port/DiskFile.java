@@ -3,6 +3,7 @@ package io.tidemark.common.port;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.util.List;
 
 /**
  * An open file. Reading and {@link #force} are safe on any thread and beside anything else; only one thread at a time,
@@ -55,6 +56,16 @@ public interface DiskFile extends AutoCloseable {
      */
     void overwrite(ByteBuffer source, long position) throws IOException;
 
+    /** As {@link #overwrite(ByteBuffer, long)}, for the bytes of several buffers in a row. */
+    default void overwrite(List<ByteBuffer> sources, long position) throws IOException {
+        long at = position;
+        for (ByteBuffer each : sources) {
+            int bytes = each.remaining();
+            overwrite(each, at);
+            at += bytes;
+        }
+    }
+
     /** Cuts the file to {@code size} bytes; does nothing where it is not longer. */
     void truncate(long size) throws IOException;
 
@@ -81,9 +92,12 @@ public interface DiskFile extends AutoCloseable {
         return length;
     }
 
-    /** Returns whether writes have returned without being complete, so that {@link #size} and reads would wait for them. */
-    default boolean hasIncompleteWrites() {
-        return false;
+    /**
+     * Returns the position from which on this process has the bytes in its own memory. They must be {@linkplain #read read},
+     * since the {@link #source} may lack them. It never decreases unless the file is truncated.
+     */
+    default long bufferedFrom() {
+        return Long.MAX_VALUE;
     }
 
     /** Removes the clean pages that lie wholly in a range from the page cache, where the system can. May block. */

@@ -29,6 +29,16 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public @Nullable DiskFile openDirect(Path file) throws IOException {
+        return disk.openDirect(file);
+    }
+
+    @Override
+    public void blockShard(IoAction work) throws IOException {
+        disk.blockShard(work);
+    }
+
+    @Override
     public List<Entry> list(Path directory) throws IOException {
         return disk.list(directory);
     }

@@ -68,8 +68,8 @@ public abstract class ForwardingDiskFile implements DiskFile {
     }
 
     @Override
-    public boolean hasIncompleteWrites() {
-        return file.hasIncompleteWrites();
+    public long bufferedFrom() {
+        return file.bufferedFrom();
     }
 
     @Override

@@ -21,6 +21,11 @@ public interface DirectoryWrites {
         return Double.isFinite(bytesPerMs());
     }
 
+    /** Returns whether writes that do not wait for their turn have filled the memory in front of the disk twice over. */
+    default boolean isOverfull() {
+        return false;
+    }
+
     /** Returns the bytes that may be only in the page cache. Safe on any thread. */
     default long dirtyBytes() {
         return 0;
@@ -35,32 +40,6 @@ public interface DirectoryWrites {
     default boolean isUnderHeavyLoad() {
         return false;
     }
-
-    /**
-     * Returns whether writes of the calling shard have returned without being complete. A crash would lose them, so the shard
-     * must acknowledge nothing in this directory, and reading them would block it.
-     */
-    default boolean isBlocked() {
-        return false;
-    }
-
-    /** Runs a task on the calling shard when {@link #isBlocked}, which must be true now, has become false. */
-    default void whenUnblocked(Runnable task) {
-        task.run();
-    }
-
-    /** Returns whether other threads carry out the shards' writes, so that it pays to {@link #submit} several at once. */
-    default boolean isQueued() {
-        return false;
-    }
-
-    /** Runs writes without waiting for them. The calling shard must {@link #await} them before it does anything else. */
-    default void submit(Runnable writes) {
-        writes.run();
-    }
-
-    /** Returns when the submitted writes are complete, or the directory is blocked or has failed. */
-    default void await() {}
 
     /**
      * Returns the threads for a flush.

@@ -1,30 +1,28 @@
 package io.tidemark.common.disk;
 
+import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.system.BoundedPool;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 
-/** Creates the threads of a {@link PacedDisk} and waits for them, so that a simulation can replace both. */
+/** Creates the threads of a log directory and lets them wait, so that a simulation can replace both. */
 public interface DiskThreads {
     /** Returns a pool that refuses a task while {@code maxWaiting} others wait for one of its threads. */
     Executor pool(String name, int threads, int maxWaiting);
 
-    /** Blocks until a write has ended, however long it takes. */
-    default void await(CompletableFuture<Void> write) {
-        write.join();
+    /** Blocks until the work of another thread has ended, however long it takes. */
+    default void await(CompletableFuture<Void> work) {
+        work.join();
     }
 
-    /** Blocks a shard until a write has ended; returns false if the time is over first. */
-    default boolean await(CompletableFuture<Void> write, long timeoutMs) {
-        try {
-            write.get(timeoutMs, TimeUnit.MILLISECONDS);
-            return true;
-        } catch (TimeoutException e) {
-            return false;
-        } catch (InterruptedException | ExecutionException e) {
-            throw new IllegalStateException("shards are not interrupted, and writes do not throw", e);
-        }
+    /** Blocks for about this time. */
+    default void pause(long nanos) {
+        LockSupport.parkNanos(nanos);
+    }
+
+    /** Returns threads of the operating system. */
+    static DiskThreads of(FaultHandler faults) {
+        return (name, threads, maxWaiting) -> new BoundedPool(name, threads, maxWaiting, faults);
     }
 }

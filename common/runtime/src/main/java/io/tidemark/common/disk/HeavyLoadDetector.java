@@ -4,7 +4,7 @@ import io.tidemark.common.port.Clock;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Tells whether a disk has recently been written at a high rate. Safe on any thread, without a lock. */
-final class HeavyLoadDetector {
+public final class HeavyLoadDetector {
     /** A load is heavy if it writes this much within {@link #PERIOD_MS}: an eighth of a small cloud volume's rate. */
     static final long HEAVY_BYTES = 32L << 20;
     static final long PERIOD_MS = 2_000;
@@ -19,11 +19,11 @@ final class HeavyLoadDetector {
             new CountedPeriod(Long.MIN_VALUE, 0));
     private volatile long heavyUntilMs = Long.MIN_VALUE;
 
-    HeavyLoadDetector(Clock clock) {
+    public HeavyLoadDetector(Clock clock) {
         this.clock = clock;
     }
 
-    void written(long bytes) {
+    public void written(long bytes) {
         long nowMs = clock.monotonicMs();
         CountedPeriod current = period
                 .updateAndGet(last -> nowMs < last.endMs ? new CountedPeriod(last.endMs, last.bytes + bytes)
@@ -32,7 +32,7 @@ final class HeavyLoadDetector {
             heavyUntilMs = nowMs + MEMORY_MS;
     }
 
-    boolean isHeavy() {
+    public boolean isHeavy() {
         return clock.monotonicMs() < heavyUntilMs;
     }
 }

@@ -14,19 +14,20 @@ final class PacedFile extends ForwardingDiskFile {
     private final Path path;
     private final WriteBack writeBack;
     private WriteBack.DirtyTail tail;
+    private long countedUntil;
     private long uncountedBytes;
 
     PacedFile(DiskFile file, Path path, WriteBack writeBack) throws IOException {
         super(file);
         this.path = path;
         this.writeBack = writeBack;
-        tail = beginTail();
+        tail = beginTail(file.size());
     }
 
-    private WriteBack.DirtyTail beginTail() throws IOException {
-        long size = file.size();
-        uncountedBytes = size % BLOCK_BYTES;
-        return new WriteBack.DirtyTail(path, size - uncountedBytes);
+    private WriteBack.DirtyTail beginTail(long position) {
+        uncountedBytes = position % BLOCK_BYTES;
+        countedUntil = position - uncountedBytes;
+        return new WriteBack.DirtyTail(path, countedUntil);
     }
 
     @Override
@@ -44,16 +45,27 @@ final class PacedFile extends ForwardingDiskFile {
         countBlocks();
     }
 
+    /** The bytes in between have bypassed the page cache if a write does not continue the last one. */
+    @Override
+    public void overwrite(ByteBuffer source, long position) throws IOException {
+        if (position != countedUntil + uncountedBytes)
+            tail = beginTail(position);
+        uncountedBytes += source.remaining();
+        file.overwrite(source, position);
+        countBlocks();
+    }
+
     private void countBlocks() {
         if (uncountedBytes < BLOCK_BYTES)
             return;
         writeBack.appended(tail, uncountedBytes - uncountedBytes % BLOCK_BYTES);
+        countedUntil += uncountedBytes - uncountedBytes % BLOCK_BYTES;
         uncountedBytes %= BLOCK_BYTES;
     }
 
     @Override
     public void truncate(long size) throws IOException {
         file.truncate(size);
-        tail = beginTail();
+        tail = beginTail(file.size());
     }
 }

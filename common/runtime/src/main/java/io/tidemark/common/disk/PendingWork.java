@@ -4,17 +4,17 @@ import io.tidemark.common.port.Clock;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Measures for how long some operations have been running without any of them ending. Safe on any thread. */
-final class PendingWork {
+public final class PendingWork {
     private record Progress(int running, long atMs) {}
 
     private final Clock clock;
     private final AtomicReference<Progress> progress = new AtomicReference<>(new Progress(0, 0));
 
-    PendingWork(Clock clock) {
+    public PendingWork(Clock clock) {
         this.clock = clock;
     }
 
-    void run(Runnable operation) {
+    public void run(Runnable operation) {
         progress.updateAndGet(
                 last -> new Progress(last.running + 1, last.running == 0 ? clock.monotonicMs() : last.atMs));
         try {
@@ -24,7 +24,7 @@ final class PendingWork {
         }
     }
 
-    long stalledMs() {
+    public long stalledMs() {
         Progress last = progress.get();
         return last.running == 0 ? 0 : clock.monotonicMs() - last.atMs;
     }

@@ -13,17 +13,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Limits the {@link DirtyBytes} of a log directory. Above a quarter of its share it writes the oldest ones to the disk. Once
- * there is room for less than half a share, the rate that it allows each writer falls, until they write together as fast as
- * the disk does. So the heaviest writers are slowed down first. Safe on any thread, without a lock.
+ * Limits the {@link DirtyBytes} of a log directory. Above a quarter of its share it writes the oldest ones to the disk. Safe
+ * on any thread, without a lock.
  */
 final class WriteBack {
     /** How many pieces are written at once, at most. More would only delay the disk's reads and fsyncs. */
     static final int THREADS = 4;
-
-    /** The rates of a writer with room for half a share and with almost none: 256 MB/s and 4 kB/s. */
-    static final double MAX_BYTES_PER_MS = 256_000;
-    static final double MIN_BYTES_PER_MS = 4;
 
     private static final long MAX_PIECE_BYTES = 4L << 20;
     private static final int PIECES_PER_SHARE = 16;
@@ -47,7 +42,6 @@ final class WriteBack {
     private final long shareBytes;
     private final long pieceBytes;
     private final PendingWork pieces;
-    private final HeavyLoadDetector load;
     private final Queue<DirtyTail> tails = new ConcurrentLinkedQueue<>();
     private final AtomicInteger workers = new AtomicInteger();
 
@@ -61,7 +55,6 @@ final class WriteBack {
         shareBytes = dirtyBytes.shareBytes();
         pieceBytes = Math.min(MAX_PIECE_BYTES, Long.highestOneBit(shareBytes / PIECES_PER_SHARE));
         pieces = new PendingWork(clock);
-        load = new HeavyLoadDetector(clock);
     }
 
     void appended(DirtyTail tail, long bytes) {
@@ -73,12 +66,7 @@ final class WriteBack {
 
     /** As {@link DirectoryWrites#bytesPerMs}. */
     double bytesPerMs() {
-        long roomBytes = dirtyBytes.roomBytes();
-        if (roomBytes >= shareBytes / 2)
-            return Double.POSITIVE_INFINITY;
-        double pressure = 1 - 2.0 * roomBytes / shareBytes;
-        return pressure >= 1 ? 0
-                : MAX_BYTES_PER_MS * StrictMath.pow(MIN_BYTES_PER_MS / MAX_BYTES_PER_MS, pressure);
+        return WriteRate.bytesPerMs(dirtyBytes.roomBytes(), shareBytes);
     }
 
     /** As {@link DirectoryWrites#isBehind}. */
@@ -88,11 +76,6 @@ final class WriteBack {
 
     DirtyBytes dirtyBytes() {
         return dirtyBytes;
-    }
-
-    /** As {@link DirectoryWrites#isUnderHeavyLoad}. */
-    boolean isUnderHeavyLoad() {
-        return load.isHeavy() || isBehind();
     }
 
     /** A piece that takes long is no stall while writers can still use the page cache, or the disk writes other ones. */
@@ -132,7 +115,6 @@ final class WriteBack {
         if (tail.bytes.addAndGet(-bytes) > 0)
             tails.add(tail);
         startWorker();
-        load.written(bytes);
         pieces.run(() -> write(tail.file, position, bytes));
         dirtyBytes.remove(bytes);
     }

@@ -81,6 +81,10 @@ final class DirectDiskFile implements DiskFile {
         }
     }
 
+    int blockBytes() {
+        return blockBytes;
+    }
+
     private static ByteBuffer borrowBuffer() {
         ByteBuffer free = FREE_BUFFERS.poll();
         return free != null ? free
@@ -152,8 +156,43 @@ final class DirectDiskFile implements DiskFile {
     }
 
     @Override
-    public void overwrite(ByteBuffer source, long position) {
-        throw new UnsupportedOperationException("a file opened for direct I/O is append-only");
+    public void overwrite(ByteBuffer source, long position) throws IOException {
+        if (!source.isDirect() || source.alignmentOffset(source.position(), blockBytes) != 0) {
+            overwrite(List.of(source), position);
+            return;
+        }
+        for (long at = position; source.hasRemaining();)
+            at += channel.write(source, at);
+    }
+
+    /** The position and the number of bytes must be multiples of the block size. */
+    @Override
+    public void overwrite(List<ByteBuffer> sources, long position) throws IOException {
+        ByteBuffer buffer = borrowBuffer().clear();
+        try {
+            long at = position;
+            for (ByteBuffer source : sources) {
+                while (source.hasRemaining()) {
+                    int count = Math.min(source.remaining(), BUFFER_BYTES - buffer.position());
+                    buffer.put(source.slice(source.position(), count));
+                    source.position(source.position() + count);
+                    if (buffer.position() == BUFFER_BYTES)
+                        at = drain(buffer, at);
+                }
+            }
+            drain(buffer, at);
+        } finally {
+            FREE_BUFFERS.offer(buffer);
+        }
+    }
+
+    /** Writes and clears a buffer; returns the position after its bytes. */
+    private long drain(ByteBuffer buffer, long position) throws IOException {
+        long end = position + buffer.flip().remaining();
+        while (buffer.hasRemaining())
+            channel.write(buffer, position + buffer.position());
+        buffer.clear();
+        return end;
     }
 
     @Override

@@ -68,6 +68,15 @@ public final class OsDisk implements Disk {
     }
 
     @Override
+    public @Nullable DiskFile openDirect(Path file) throws IOException {
+        DirectDiskFile direct = DirectDiskFile.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        if (direct == null || direct.blockBytes() <= DIRECT_BLOCK_BYTES)
+            return direct;
+        direct.close();
+        return null;
+    }
+
+    @Override
     public List<Entry> list(Path directory) throws IOException {
         return list(directory, path -> new Entry(path.getFileName().toString(),
                 Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)));

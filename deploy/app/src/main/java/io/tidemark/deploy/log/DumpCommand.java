@@ -2,9 +2,11 @@ package io.tidemark.deploy.log;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.port.Disk;
 import io.tidemark.common.system.OsDisk;
 import io.tidemark.deploy.output.FileCommand;
 import io.tidemark.deploy.output.InspectedPath;
+import io.tidemark.replication.directory.LogDirectoryView;
 import io.tidemark.replication.inspect.DumpSink;
 import io.tidemark.replication.inspect.LogDump;
 import io.tidemark.replication.inspect.LogFileKind;
@@ -60,7 +62,6 @@ final class DumpCommand extends FileCommand {
 
     private <S extends DumpSink & EventSink> void dump(InspectedPath inspectedPath, S sink, DumpLimit limit)
             throws CommandException, IOException {
-        LogDump dump = new LogDump(OsDisk.INSTANCE, from, records, sink);
         if (inspectedPath.isDirectory()) {
             LogTree tree = inspectedPath.tree();
             tree.damage().forEach(sink::damage);
@@ -69,7 +70,7 @@ final class DumpCommand extends FileCommand {
                 if (isQuorumsLog(partition.directory()))
                     new MetadataDump(OsDisk.INSTANCE, from, limit, sink).log(partition);
                 else
-                    dump.partition(partition);
+                    new LogDump(partition.disk(), from, records, sink).partition(partition);
             }
         } else {
             Path directory = inspectedPath.path().getParent();
@@ -77,8 +78,14 @@ final class DumpCommand extends FileCommand {
             if (isSegment(inspectedPath.path()) && isQuorumsLog(directory))
                 new MetadataDump(OsDisk.INSTANCE, from, limit, sink).segment(inspectedPath.path());
             else
-                dump.file(inspectedPath.path());
+                new LogDump(diskOf(directory), from, records, sink).file(inspectedPath.path());
         }
+    }
+
+    private static Disk diskOf(@Nullable Path partition) throws IOException {
+        Path logDirectory = partition == null ? null : partition.getParent();
+        return logDirectory == null ? OsDisk.INSTANCE
+                : new LogDirectoryView(OsDisk.INSTANCE, logDirectory).withJournal();
     }
 
     private boolean isQuorumsLog(@Nullable Path directory) throws IOException {

@@ -18,6 +18,7 @@ import io.tidemark.controller.storage.ImageFile;
 import io.tidemark.controller.storage.MalformedImageFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.KafkaLogs;
+import io.tidemark.replication.directory.LogDirectoryView;
 import io.tidemark.replication.directory.MetaProperties;
 import io.tidemark.replication.directory.StoredLog;
 import java.io.IOException;
@@ -114,10 +115,11 @@ final class NodeInspection {
     }
 
     private void readLogs(Path directory) throws IOException {
-        for (StoredLog each : StoredLog.allIn(disk, directory, problems::add)) {
+        Disk withJournal = new LogDirectoryView(disk, directory).withJournal();
+        for (StoredLog each : StoredLog.allIn(withJournal, directory, problems::add)) {
             logs.add(each);
             if (each.id().topic().equals(Topic.TRANSACTION_STATE_TOPIC_NAME))
-                transactions.add(new TransactionLogScan().read(disk, directory, each, problems::add));
+                transactions.add(new TransactionLogScan().read(withJournal, directory, each, problems::add));
         }
     }
 

@@ -45,7 +45,7 @@ public record KafkaDirectory(Disk disk, Path path, Stage stage, String clusterId
         try {
             Properties found = new Properties();
             found.load(new StringReader(text(disk, file)));
-            String version = MetaProperties.required(found, "version");
+            String version = JournalMark.strip(MetaProperties.required(found, "version"));
             boolean isOld = version.equals("0");
             Stage stage = isOld ? Stage.UNTOUCHED
                     : Stream.of(Stage.values()).filter(each -> each.version.equals(version))

@@ -42,7 +42,7 @@ final class LogCheckpoints {
                         PartitionLog::recoveryPoint),
                 logStarts,
                 new Checkpoint(file(disk, directory, OffsetCheckpoint.HIGH_WATERMARKS), _ -> true,
-                        PartitionLog::highWatermark),
+                        PartitionLog::safeHighWatermark),
                 cleaned);
     }
 

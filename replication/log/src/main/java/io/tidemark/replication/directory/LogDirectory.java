@@ -5,10 +5,15 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.IoAction;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.replication.checkpoint.DurableDirectory;
+import io.tidemark.replication.journal.DirectoryWriter;
+import io.tidemark.replication.journal.GenerationMarker;
+import io.tidemark.replication.journal.JournalReplay;
+import io.tidemark.replication.journal.TailDisk;
 import io.tidemark.replication.log.LogTruncation;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.space.DiskSpace;
+import io.tidemark.replication.space.Room;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -56,6 +61,8 @@ public final class LogDirectory implements AutoCloseable {
     private final DiskSpace space;
     private final DelayedRemovals removals;
     private volatile DirectoryWrites writes = DirectoryWrites.UNLIMITED;
+    /** Null in a program without shards, whose threads write for themselves. */
+    private volatile @Nullable DirectoryWriter writer;
     private volatile @Nullable IOException failure;
 
     /** Whether the directory's lock is released, so that another process may use it. Guarded by the lock. */
@@ -120,6 +127,8 @@ public final class LogDirectory implements AutoCloseable {
                     OffsetCheckpoint.readOrEmpty(disk, path.resolve(LostLogs.FILE_NAME)),
                     hasServed(disk, path) && disk.exists(path.resolve(OffsetCheckpoint.HIGH_WATERMARKS)),
                     losses);
+            if (disk instanceof TailDisk tails)
+                opened.writeThrough(tails.writerOf(path));
             opened.lossFile.read();
             opened.checkpoints.findFiles();
             opened.previousRun.addCreated(opened.newLogs.read());
@@ -167,6 +176,49 @@ public final class LogDirectory implements AutoCloseable {
     public void paceBy(DirectoryWrites paced) {
         writes = paced;
         paced.onFailure(this::fail);
+    }
+
+    private void writeThrough(DirectoryWriter own) {
+        writer = own;
+        writes = own;
+        own.begin(new DirectoryWriter.Owner() {
+            @Override
+            public boolean hasDiskSpace() {
+                return space.room() == Room.FOR_ALL;
+            }
+
+            @Override
+            public void markJournal(boolean isInUse) throws IOException {
+                JournalMark.set(disk, path, isInUse);
+            }
+
+            @Override
+            public void failed(IOException cause) {
+                fail(cause);
+            }
+        });
+    }
+
+    /** The writer of its logs, if shards append to them. */
+    public @Nullable DirectoryWriter writer() {
+        return writer;
+    }
+
+    /**
+     * Writes the records that only the journal has into their segments, before any log is opened. Blocks.
+     *
+     * @param found the logs in the directory, each of which may have had records in a part of the journal that is lost
+     */
+    void replayJournal(List<TopicPartition> found) throws IOException {
+        new JournalReplay(disk, path).run(JournalMark.isSet(disk, path), () -> {
+            for (TopicPartition each : found) {
+                if (GenerationMarker.isAnySet(disk, pathOf(each)))
+                    lost.addShortened(each, LostLogs.UNKNOWN_END);
+            }
+            checkpointLostLogs();
+        });
+        if (JournalMark.isSet(disk, path))
+            JournalMark.set(disk, path, false);
     }
 
     public MetaProperties metaProperties() {
@@ -321,6 +373,9 @@ public final class LogDirectory implements AutoCloseable {
         if (failure != null)
             return;
         failure = cause;
+        DirectoryWriter own = writer;
+        if (own != null)
+            own.fail(cause);
         LOG.error("The log directory {} is offline until the next start: {}", path, cause.toString());
     }
 
@@ -436,6 +491,9 @@ public final class LogDirectory implements AutoCloseable {
      * @param closed the content of {@link ClosedLogsFile}; null if the logs' own files are complete
      */
     void closeCleanly(long brokerEpoch, @Nullable List<ByteBuffer> closed) throws IOException {
+        DirectoryWriter own = writer;
+        if (failure == null && own != null)
+            own.closeCleanly();
         if (failure == null) {
             checkpoint();
             if (closed == null)
@@ -452,8 +510,11 @@ public final class LogDirectory implements AutoCloseable {
         checkpointLock.lock();
         try {
             isClosed = true;
-            if (lock != null)
-                lock.close();
+            try (lock) {
+                DirectoryWriter own = writer;
+                if (own != null)
+                    own.close();
+            }
         } finally {
             checkpointLock.unlock();
         }

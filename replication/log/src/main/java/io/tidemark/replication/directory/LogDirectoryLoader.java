@@ -103,6 +103,7 @@ final class LogDirectoryLoader {
                 if (entry.isDirectory())
                     classify(entry.name());
             }
+            directory.replayJournal(found);
             readSyncMarkers();
             torn.takeFrom(found);
             previousRun.retainOnly(found);
@@ -310,7 +311,7 @@ final class LogDirectoryLoader {
                     partition,
                     recovery.truncatedBytes(), log.logEndOffset());
         }
-        LossDetection.checkOpened(directory, partition, log, recovery.hasCutWrittenBatches());
+        LossDetection.checkOpened(directory, partition, log, recovery);
         log.transferTo(setup.owners().apply(partition));
         return log;
     }

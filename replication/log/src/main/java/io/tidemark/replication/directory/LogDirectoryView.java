@@ -2,6 +2,7 @@ package io.tidemark.replication.directory;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.journal.JournaledView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -18,6 +19,11 @@ public record LogDirectoryView(Disk disk, Path path) {
     /** Whether the directory is formatted as a log directory. */
     public boolean isFormatted() throws IOException {
         return disk.exists(path.resolve(MetaProperties.FILE_NAME));
+    }
+
+    /** Returns the disk as the next start will see it, with the records that only the directory's journal has. */
+    public Disk withJournal() throws IOException {
+        return JournalMark.isSet(disk, path) ? JournaledView.of(disk, path) : disk;
     }
 
     /** Whether the last node that used the directory shut down cleanly, and none uses it since. */

@@ -1,5 +1,6 @@
 package io.tidemark.replication.directory;
 
+import io.tidemark.replication.log.LogRecovery;
 import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
 import io.tidemark.replication.log.PartitionLog;
 import java.util.Collection;
@@ -24,23 +25,21 @@ final class LossDetection {
     private LossDetection() {}
 
     /**
-     * Checks a log that was opened. A power failure may take everything above the recovery point, and the controllers
-     * expect that; any other stop must leave all that was written.
-     *
-     * @param hasCutWrittenBatches whether its recovery has truncated more than an interrupted write
+     * Checks a log that was opened. A power failure may take everything above the durable offset, and the controllers
+     * expect that; any other stop must leave all that was stored.
      */
     static void checkOpened(LogDirectory directory, TopicPartition partition, PartitionLog log,
-            boolean hasCutWrittenBatches) {
+            LogRecovery recovery) {
         CheckpointedOffsets recorded = directory.previousRun().checkpointedOffsets(partition);
         boolean isClean = directory.wasCleanlyStopped();
         long committed = directory.previousRun().hasAllWrites() ? recorded.highWatermark() : 0;
-        long expected = Math.max(committed, recorded.recoveryPoint());
+        long expected = Math.max(committed, recovery.durableOffset());
         long end = log.logEndOffset();
         if (end < committed && (isClean || end == log.logStartOffset()))
             directory.lost().addMissing(partition, expected);
         else if (end < expected)
             directory.lost().addShortened(partition, expected);
-        else if (hasCutWrittenBatches)
+        else if (recovery.hasCutWrittenBatches())
             directory.lost().addShortened(partition, LostLogs.UNKNOWN_END);
     }
 

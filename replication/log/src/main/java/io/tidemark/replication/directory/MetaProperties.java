@@ -79,7 +79,8 @@ public record MetaProperties(int nodeId, String clusterId, @Nullable Uuid direct
 
     void write(Disk disk, Path logDirectory, String version) throws IOException {
         Properties properties = new Properties();
-        properties.setProperty(VERSION, version);
+        properties.setProperty(VERSION,
+                version + (JournalMark.isSet(disk, logDirectory) ? JournalMark.SUFFIX : ""));
         properties.setProperty(NODE_ID, Integer.toString(nodeId));
         properties.setProperty(CLUSTER_ID, clusterId);
         if (directoryId != null)
@@ -107,7 +108,7 @@ public record MetaProperties(int nodeId, String clusterId, @Nullable Uuid direct
         try {
             Properties properties = new Properties();
             properties.load(new StringReader(text));
-            String version = required(properties, VERSION);
+            String version = JournalMark.strip(required(properties, VERSION));
             if (!version.equals("1") && !version.equals(KafkaDirectory.Stage.ADOPTED.version))
                 throw new IllegalArgumentException("version '" + version + "', not 1");
             return new MetaProperties(nodeId(properties), required(properties, CLUSTER_ID),

@@ -3,6 +3,7 @@ package io.tidemark.replication.directory;
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.DeletionMarker;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
+import io.tidemark.replication.journal.GenerationMarker;
 import io.tidemark.replication.log.UnsyncedCreation;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import java.io.IOException;
@@ -49,7 +50,7 @@ final class TornLogs {
     }
 
     private boolean isTorn(Path log) throws IOException {
-        if (disk.exists(LeaderEpochs.file(disk, log).path()))
+        if (disk.exists(LeaderEpochs.file(disk, log).path()) || GenerationMarker.isAnySet(disk, log))
             return false;
         NavigableMap<Long, Path> segments = KafkaLogs.segments(disk, log);
         boolean lacksStart = !segments.isEmpty() && segments.firstKey() > 0

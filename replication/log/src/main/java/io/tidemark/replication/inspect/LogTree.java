@@ -72,6 +72,7 @@ public record LogTree(@Nullable Path path, boolean stoppedCleanly, List<Partitio
                 return new LogTree(null, false, files, damage);
             }
             LogDirectoryView view = new LogDirectoryView(disk, root);
+            Disk withJournal = view.withJournal();
             boolean clean = read(view::wasStoppedCleanly, false);
             Map<TopicPartition, Long> starts = read(view::logStartOffsets, Map.of());
             Map<TopicPartition, Long> recovery = read(view::recoveryPoints, Map.of());
@@ -84,7 +85,7 @@ public record LogTree(@Nullable Path path, boolean stoppedCleanly, List<Partitio
                 CheckpointedState checkpointedState = partition == null ? CheckpointedState.NOTHING
                         : new CheckpointedState(starts.get(partition), recovery.get(partition),
                                 highWatermarks.get(partition), clean, compacted.containsKey(partition));
-                files.add(new PartitionFiles(disk, path, noted(path, checkpointedState)));
+                files.add(new PartitionFiles(withJournal, path, noted(path, checkpointedState)));
             }
             return new LogTree(root, clean, files, damage);
         }

@@ -149,6 +149,7 @@ public final class ClosedLogState {
             log.assignTopicId(topicId);
         LogParts parts = log.parts();
         parts.offsets().open(checkpointedOffsets(), logEndOffset);
+        parts.offsets().advanceDurableOffset(logEndOffset);
         parts.unsynced().opened(true); // the small files beside the segments are still to be written
         parts.flushing().opened(LogMarker.SYNCED.isSet(files.environment().disk(), files.directory()));
         int length = rest.getInt();

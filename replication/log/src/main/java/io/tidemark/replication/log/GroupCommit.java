@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Flushes one log in the background, one flush at a time: the next flush covers everything that is appended while one
- * runs. With {@code flush.messages=1} an acknowledgement waits until the recovery point has passed its record, so the
- * speed of the disk determines how many appends share a flush. With {@code flush.ms} a timer flushes what has not been
+ * runs. On a broker, acknowledgements wait for {@link TailCommits} instead, so a synced log is flushed only after a
+ * roll. With {@code flush.ms} a timer flushes what has not been
  * flushed by then; it is set only while there are such records. Owned by the log's shard.
  */
 public final class GroupCommit {

@@ -195,6 +195,8 @@ final class LogAppender {
                     + ", and its log would end at "
                     + nextOffset + " after " + offsets.logEndOffset(), null);
         }
+        if (!files.environment().hasTails())
+            offsets.advanceStoredOffset(nextOffset);
     }
 
     private boolean mustRoll(long nowMs) throws IOException {

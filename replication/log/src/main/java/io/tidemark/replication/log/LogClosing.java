@@ -81,6 +81,7 @@ public final class LogClosing {
 
     /** Advances the recovery point after the file system was synced, which follows {@link #closeUnsynced}. */
     public void synced() {
+        offsets.advanceDurableOffset(offsets.logEndOffset());
         offsets.advanceRecoveryPoint(recoveryPointOnceSynced());
     }
 

@@ -35,7 +35,7 @@ public final class LogFlushing {
     private final Supplier<LogConfig> config;
     private @Nullable LogFlush last;
     /** Invariant: true whenever a power failure could leave {@link LogMarker#SYNCED} on the disk. */
-    private boolean isMarked;
+    private volatile boolean isMarked;
 
     LogFlushing(SegmentFiles files, SegmentList segments, OffsetBounds offsets, LogAvailability availability,
             UnsyncedChanges unsynced, AbortedTransactions aborted, LogProducers producers,
@@ -61,6 +61,11 @@ public final class LogFlushing {
         return isMarked || flushesEveryRecord();
     }
 
+    /** On any thread. */
+    boolean isMarked() {
+        return isMarked;
+    }
+
     private boolean flushesEveryRecord() {
         return config.get().flushing().messages() == 1;
     }
@@ -84,7 +89,8 @@ public final class LogFlushing {
         if (hasClosedUnflushed() || hasOutdatedMarker())
             return 0;
         long unflushed = offsets.logEndOffset() - offsets.recoveryPoint();
-        if (unflushed <= 0)
+        // Commits sync the records of a tail. Only its marker needs a flush first.
+        if (unflushed <= 0 || (isMarked && files.environment().hasTails()))
             return NEVER;
         LogConfig.Flushing flushing = config.get().flushing();
         if (unflushed >= flushing.messages())
@@ -174,7 +180,8 @@ public final class LogFlushing {
         UnsyncedChanges.Covered changes = unsynced.beginFlush();
         // Recovery counts the active segment's aborted transactions again, so only a roll or a shutdown writes them.
         String counts = closed.isEmpty() && changes.snapshots().isEmpty() ? null : aborted.unwrittenCounts();
-        isMarked |= marking == Marking.SET;
+        if (marking == Marking.SET)
+            isMarked = true;
         return new LogFlush(files, closed, active, changes, counts, offsets.logEndOffset(),
                 producers.states(), allowsBulkSync(), marking);
     }

@@ -172,6 +172,12 @@ public final class LogRecovery {
         return log;
     }
 
+    /** The offset below which a power failure has taken nothing, by the checkpoints. Known once the log is open. */
+    public long durableOffset() {
+        return Math.max(checkpointedOffsets.recoveryPoint(),
+                isMarkedSynced ? checkpointedOffsets.highWatermark() : 0);
+    }
+
     private void createFiles(Segment first) throws IOException {
         files.producerSnapshots().deleteAll();
         newestSnapshot = ProducerSnapshots.NONE;
@@ -233,6 +239,7 @@ public final class LogRecovery {
             files.producerSnapshots().deleteAbove(end);
         CheckpointedOffsets found = checkpointedOffsets.within(parts.segments().first(), end);
         parts.offsets().open(found, end);
+        parts.offsets().advanceDurableOffset(Math.min(durableOffset(), end));
         parts.unsynced().opened(isNew || !checkpointedOffsets.clean());
         parts.epochs().truncateFromEnd(end);
         completeEpochs(parts.epochs(), parts.segments(), found.logStartOffset());
@@ -376,8 +383,8 @@ public final class LogRecovery {
     }
 
     private long recoverFrom(LogParts parts, int from, long flushed) throws IOException {
-        long flushedUpTo = isEverythingWritten ? Math.max(flushed, parts.segments().active().baseOffset())
-                : flushed;
+        long flushedUpTo = Math.max(Math.max(flushed, durableOffset()),
+                isEverythingWritten ? parts.segments().active().baseOffset() : 0);
         return recoverFrom(parts, from, flushed, flushedUpTo);
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.replication.log;
 
 import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.checkpoint.OffsetFileName;
 import io.tidemark.replication.log.segment.Segment;
@@ -228,7 +229,7 @@ public final class LogRestoration {
 
     /** Removes the damaged end of a closed segment, from {@code position} on; {@code offset} is the next one there. */
     public void cut(Expected expected, int position, long offset) {
-        availability.doOnDisk(() -> {
+        blockShard(() -> {
             try {
                 find(expected.segment().baseOffset()).truncate(position, offset);
             } catch (DamagedLogException earlier) {
@@ -244,7 +245,7 @@ public final class LogRestoration {
 
     /** Writes the transaction index of the segment with an offset again. Blocks while it reads the batches' headers. */
     public void restoreAbortedTransactions(long offset) {
-        availability.doOnDisk(() -> {
+        blockShard(() -> {
             aborted.rebuild(find(offset));
             find(offset).transactionIndex().force();
         });
@@ -255,9 +256,13 @@ public final class LogRestoration {
      * not been able to read. Blocks while it reads the headers of the batches after it.
      */
     public void restoreProducers(long fromOffset) {
-        availability.doOnDisk(() -> {
+        blockShard(() -> {
             appender.write();
             producers.restoreAfterRepair(fromOffset);
         });
+    }
+
+    private void blockShard(IoAction step) {
+        availability.doOnDisk(() -> files.environment().disk().blockShard(step));
     }
 }

@@ -14,6 +14,9 @@ final class OffsetBounds {
     private volatile long logEndOffset;
     private volatile long highWatermark;
     private volatile long recoveryPoint;
+    /** Invariant: {@code recoveryPoint <= durableOffset <= storedOffset <= logEndOffset}. */
+    private volatile long durableOffset;
+    private volatile long storedOffset;
     private volatile long cleanedUpTo;
     private long decidedUpTo;
     private @Nullable LogPin pin;
@@ -28,6 +31,8 @@ final class OffsetBounds {
         durableLogStart.set(logStartOffset);
         highWatermark = found.highWatermark();
         recoveryPoint = found.recoveryPoint();
+        durableOffset = recoveryPoint;
+        storedOffset = end;
         cleanedUpTo = found.cleanedUpTo();
     }
 
@@ -51,6 +56,14 @@ final class OffsetBounds {
 
     long recoveryPoint() {
         return recoveryPoint;
+    }
+
+    long durableOffset() {
+        return durableOffset;
+    }
+
+    long storedOffset() {
+        return storedOffset;
     }
 
     long cleanedUpTo() {
@@ -109,7 +122,17 @@ final class OffsetBounds {
     }
 
     void advanceRecoveryPoint(long offset) {
+        advanceDurableOffset(offset);
         recoveryPoint = Math.max(recoveryPoint, offset);
+    }
+
+    void advanceDurableOffset(long offset) {
+        advanceStoredOffset(offset);
+        durableOffset = Math.max(durableOffset, offset);
+    }
+
+    void advanceStoredOffset(long offset) {
+        storedOffset = Math.max(storedOffset, offset);
     }
 
     void advanceCleanedUpTo(long offset) {
@@ -127,6 +150,7 @@ final class OffsetBounds {
         boolean isLowered = end < recoveryPoint || end < highWatermark || end < logStartOffset
                 || end < cleanedUpTo;
         recoveryPoint = Math.min(recoveryPoint, end);
+        durableOffset = Math.min(durableOffset, end);
         highWatermark = Math.min(highWatermark, end);
         lowerLogStart(end);
         cleanedUpTo = Math.min(cleanedUpTo, end);
@@ -136,6 +160,7 @@ final class OffsetBounds {
     /** As {@link #prepareTruncation}, before all records are removed and the log begins at {@code start}. */
     void prepareFullTruncation(long start) {
         recoveryPoint = 0;
+        durableOffset = 0;
         cleanedUpTo = 0;
         highWatermark = Math.min(highWatermark, start);
         lowerLogStart(start);
@@ -153,6 +178,8 @@ final class OffsetBounds {
         lowerLogStart(end);
         highWatermark = Math.clamp(highWatermark, logStartOffset, end);
         recoveryPoint = Math.min(recoveryPoint, end);
+        durableOffset = Math.min(durableOffset, end);
+        storedOffset = end;
         cleanedUpTo = Math.min(cleanedUpTo, end);
         decidedUpTo = 0;
     }

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * The log of one partition: its segments and everything that belongs to them. Opened by {@code LogStore} and owned by
  * one thread, the partition's shard; only the offsets may be read on any thread.
  *
- * <p>Appending blocks only as far as writing to the page cache does. Methods that may block longer
+ * <p>A shard's appends only copy into the log's tail, which {@link TailCommits} have stored.
+ * Methods that may block longer
  * ({@link LogTruncation}, reads outside an {@link #attempt}, {@link LogFlush#run}) are documented so, and must not be
  * called where they would delay the owner.
  *
@@ -107,7 +108,26 @@ public final class PartitionLog {
         return offsets.highWatermark();
     }
 
-    /** The offset below which everything is synced to disk. On any thread. */
+    /** The offset below which all records survive a power failure, in the segments or in the journal. On any thread. */
+    public long durableOffset() {
+        return offsets.durableOffset();
+    }
+
+    /**
+     * The offset below which the records count as this replica's: they survive a power failure if the log is synced, and
+     * otherwise the end of the process.
+     */
+    public long safeOffset() {
+        return parts.flushing().isSynced() ? offsets.durableOffset() : offsets.storedOffset();
+    }
+
+    /** The high watermark as far as it is {@linkplain #safeOffset safe}, so that a start can rely on it. On any thread. */
+    public long safeHighWatermark() {
+        long offset = parts.flushing().isMarked() ? offsets.durableOffset() : offsets.storedOffset();
+        return Math.min(offset, highWatermark());
+    }
+
+    /** The offset below which the segments and all that a recovery reads beside them are synced. On any thread. */
     public long recoveryPoint() {
         return offsets.recoveryPoint();
     }

@@ -12,14 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells which bytes of an open file can be read without waiting for the disk, and loads the others. It asks the system,
- * except about bytes that were appended or confirmed a moment ago. If the system does not report what was just loaded, as on macOS
+ * except about bytes that are in the tail or were confirmed a moment ago. If the system does not report what was just loaded, as on macOS
  * or ZFS, that is assumed to be cached for a while; so a reader always gets further after a load. Safe on any thread
  * that keeps the file open.
  */
 public final class CachedPages {
-    /** For so long appended bytes count as cached: they must be written back, and become the oldest pages, first. */
-    public static final long FRESH_NANOS = 200_000_000;
-
     /** For so long the system's answer holds. A fetch asks about its records when it finds them and when it sends them. */
     public static final long CONFIRMED_NANOS = 50_000_000;
 
@@ -28,9 +25,6 @@ public final class CachedPages {
 
     /** The number of such outcomes that are kept. */
     private static final int MAX_ASSUMED = 64;
-
-    /** All bytes from a position on were written after a time. */
-    private record AppendMark(long position, long nanos) {}
 
     /** A range of which the system has reported each page since a time. */
     private record ConfirmedRange(long from, long to, long nanos) {}
@@ -42,8 +36,6 @@ public final class CachedPages {
     private final Clock clock;
     private final ReadThreads threads;
     private final AtomicReference<List<AssumedRange>> assumed = new AtomicReference<>(List.of());
-    private volatile @Nullable AppendMark newerMark;
-    private volatile @Nullable AppendMark olderMark;
     private volatile @Nullable ConfirmedRange confirmed;
     private final AtomicLong loadedUntil = new AtomicLong();
 
@@ -63,34 +55,19 @@ public final class CachedPages {
         return position < loadedUntil.get();
     }
 
-    /** Called by the file's writer before it appends at a position. */
-    public void beforeAppend(long position, long nowNanos) {
-        AppendMark newer = newerMark;
-        if (newer != null && nowNanos - newer.nanos < FRESH_NANOS / 2)
-            return;
-        olderMark = newer != null && nowNanos - newer.nanos < FRESH_NANOS ? newer : null;
-        newerMark = new AppendMark(position, nowNanos);
-    }
-
-    private boolean isFresh(long position, long nowNanos) {
-        return isAfter(newerMark, position, nowNanos) || isAfter(olderMark, position, nowNanos);
-    }
-
-    private static boolean isAfter(@Nullable AppendMark mark, long position, long nowNanos) {
-        return mark != null && position >= mark.position && nowNanos - mark.nanos < FRESH_NANOS;
-    }
-
     /**
      * Returns the position of the first byte of a range that is not cached, or the end of the range.
      *
      * @throws IOException if a load of the range's first byte has just failed
      */
     public long cachedUntil(long from, long to) throws IOException {
-        long nowNanos = clock.monotonicNanos();
-        long at = from;
-        while (at < to && !isFresh(at, nowNanos)) {
-            at = reportedUntil(at, to, nowNanos);
-            AssumedRange range = at < to ? assumedAt(at, nowNanos) : null;
+        long inFileUntil = Math.min(to, file.bufferedFrom());
+        for (long at = from; at < inFileUntil;) {
+            long nowNanos = clock.monotonicNanos();
+            at = reportedUntil(at, inFileUntil, nowNanos);
+            if (at == inFileUntil)
+                break;
+            AssumedRange range = assumedAt(at, nowNanos);
             if (range == null || (range.failure != null && at > from))
                 return at;
             if (range.failure != null)

@@ -59,9 +59,7 @@ public record TransactionIndex(Disk disk, Path path, long baseOffset) {
     public void append(AbortedTransaction aborted) throws IOException, CorruptStateFileException {
         ByteBuffer entry = put(ByteBuffer.allocate(ENTRY_BYTES), aborted).flip();
         try (DiskFile file = disk.open(path(), Disk.Mode.APPEND)) {
-            // The check would wait for a hung disk. Readers find a torn entry as well.
-            if (!file.hasIncompleteWrites())
-                requireAfterLast(file, aborted);
+            requireAfterLast(file, aborted);
             file.append(entry);
         }
     }

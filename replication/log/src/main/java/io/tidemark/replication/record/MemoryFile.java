@@ -31,6 +31,11 @@ public final class MemoryFile implements DiskFile {
     }
 
     @Override
+    public long bufferedFrom() {
+        return 0;
+    }
+
+    @Override
     public int read(ByteBuffer target, long position) {
         ByteBuffer part = slice(position, target.remaining());
         target.put(part);

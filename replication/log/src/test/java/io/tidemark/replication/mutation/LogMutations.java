@@ -103,7 +103,8 @@ final class LogMutations {
                     "endOffset = batch.baseOffset();",
                     "endOffset = batch.nextOffset();"));
 
-    static final List<Mutation> ALL = Stream.of(OF_CREATION, OF_RECOVERY, OF_RETENTION, OF_COMPACTION)
+    static final List<Mutation> ALL = Stream
+            .of(OF_CREATION, OF_RECOVERY, OF_RETENTION, OF_COMPACTION, JournalMutations.ALL)
             .flatMap(List::stream).toList();
 
     private LogMutations() {}

@@ -3,15 +3,10 @@ package io.tidemark.replication.producer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.DiskFile;
-import io.tidemark.common.port.ForwardingDisk;
-import io.tidemark.common.port.ForwardingDiskFile;
 import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.log.LogStates;
 import io.tidemark.replication.record.RecordBatch;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,35 +39,6 @@ class TransactionIndexTest {
 
         index.append(new AbortedTransaction(1, 2, 5, 6));
         assertThat(directory.resolve("00000000000000000000.txnindex")).hasSize(34);
-    }
-
-    @Test
-    void anAppendDoesNotWaitForAHungDisk() throws Exception {
-        Disk hung = new ForwardingDisk(OsDisk.INSTANCE) {
-            @Override
-            public DiskFile open(Path path, Mode mode) throws IOException {
-                return new FileWithIncompleteWrites(super.open(path, mode));
-            }
-        };
-        AbortedTransaction aborted = new AbortedTransaction(1, 2, 5, 6);
-        TransactionIndex.in(hung, directory, 0).append(aborted);
-        assertThat(collect(0, 100)).containsExactly(aborted);
-    }
-
-    private static final class FileWithIncompleteWrites extends ForwardingDiskFile {
-        FileWithIncompleteWrites(DiskFile file) {
-            super(file);
-        }
-
-        @Override
-        public boolean hasIncompleteWrites() {
-            return true;
-        }
-
-        @Override
-        public long size() {
-            throw new AssertionError("this would wait for the disk");
-        }
     }
 
     @Test

@@ -51,7 +51,6 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
     private int newestMinInsync = APPLIED;
     private Runnable listener = () -> {};
     private boolean inTurn;
-    private boolean isAwaitingDisk;
 
     /**
      * @param isLogHeld whether a job truncates or replaces the log now
@@ -281,7 +280,7 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
 
     /** Returns whether all that it has received is written, and for a leader also committed and answered. */
     boolean isDrained() {
-        if (inTurn || isAwaitingDisk || pending.gate().isHolding() || !pending.produces().isEmpty())
+        if (inTurn || pending.gate().isHolding() || !pending.produces().isEmpty())
             return false;
         return role instanceof Follower follower ? follower.isReady()
                 : local.log().highWatermark() == local.log().logEndOffset();
@@ -310,36 +309,6 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
             return;
         inTurn = true;
         context.turnWrites().add(this);
-    }
-
-    /** Begins the writes of this turn, if other threads carry them out; returns whether they do. */
-    boolean submitWrites() {
-        if (!local.writes().isQueued() || !(role instanceof Leader || role instanceof Follower))
-            return false;
-        try {
-            local.writes().submit(local.log()::write);
-        } catch (LogOfflineException e) {
-            // The end of the turn finds the log offline.
-        }
-        return true;
-    }
-
-    void awaitWrites() {
-        local.writes().await();
-    }
-
-    /** A blocked disk delays acknowledgements and reads; this repeats them when it continues. A follower sends its readers away. */
-    private void watchDisk() {
-        if (isAwaitingDisk || !local.writes().isBlocked())
-            return;
-        isAwaitingDisk = true;
-        pending.fetches().wake();
-        local.writes().whenUnblocked(() -> {
-            isAwaitingDisk = false;
-            checkLag(true);
-            joinTurn();
-            pending.fetches().wake();
-        });
     }
 
     @Override
@@ -386,10 +355,9 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
             onReadyToFetch.run();
     }
 
-    /** Removes expired segments and producers, unless the replica has no role or the log is held or blocked. */
+    /** Removes expired segments and producers, unless the replica has no role or the log is held. */
     void applyRetention() {
-        if ((role instanceof Leader || role instanceof Follower) && !isLogHeld.getAsBoolean()
-                && !local.writes().isBlocked())
+        if ((role instanceof Leader || role instanceof Follower) && !isLogHeld.getAsBoolean())
             guarded(() -> trimming.applyRetention(role instanceof Leader));
     }
 
@@ -435,7 +403,6 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
     void guarded(Runnable work) {
         try {
             work.run();
-            watchDisk();
         } catch (LogOfflineException e) {
             goOffline(e);
         }
@@ -450,9 +417,7 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
         if (role instanceof Offline(Errors error))
             return failed.apply(error);
         try {
-            T result = work.apply(role);
-            watchDisk();
-            return result;
+            return work.apply(role);
         } catch (LogOfflineException e) {
             goOffline(e);
             return failed.apply(e.error());

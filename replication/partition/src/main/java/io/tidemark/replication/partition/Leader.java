@@ -267,7 +267,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         long before = local.log().highWatermark();
         if (before < committedOffset && !isEnding)
             throw local.fault("has lowered its high watermark from " + committedOffset + " to " + before);
-        if (local.writes().isBlocked() || local.log().isOffline() || !isr.advanceHighWatermark())
+        if (local.log().isOffline() || !isr.advanceHighWatermark())
             return false;
         long highWatermark = local.log().highWatermark();
         committedOffset = highWatermark;
@@ -417,7 +417,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     /** Proposes the ISR changes that no request triggers. Called periodically. */
     void checkLag(boolean wasStalled) {
-        if (wasStalled || local.writes().isBlocked())
+        if (wasStalled)
             isr.stalled();
         advanceHighWatermark();
         deletes.check();
@@ -444,14 +444,12 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     }
 
     private void onTimer(long lateMs) {
-        boolean isPause = lateMs > context.limits().quickLagMs() / STALL_DIVISOR
-                || local.writes().isBlocked();
+        boolean isPause = lateMs > context.limits().quickLagMs() / STALL_DIVISOR;
         if (isPause)
             isr.stalled();
         isr.timerFired(lateMs, isPause);
         appends.completeLocal();
         produces.expire(context.nowMs());
-        appends.expireUnwritten();
         deletes.expire();
         // A follower that was about to join and stopped fetching no longer holds the high watermark back.
         advanceHighWatermark();

@@ -39,8 +39,6 @@ final class LeaderAppends {
     private final RefusedFirstBatches refusedBatches;
     private List<PendingProduce> appendedThisTurn = new ArrayList<>(0);
     private List<PendingProduce> spare = new ArrayList<>(0);
-    /** Whether the log may still use the buffer of a request. */
-    private boolean isAnyStaged;
 
     LeaderAppends(ReplicaContext context, LocalReplica local, ReplicaTraffic traffic, IsrTracker isr,
             LeaderTiering tiering, PendingRequests pending, LeaderTimer timer) {
@@ -145,11 +143,11 @@ final class LeaderAppends {
             if (requiresCommit && isr.isUnderMinIsr())
                 return Errors.NOT_ENOUGH_REPLICAS;
         }
-        if (request.acks() != 0 && (needsFollowers || (isClient && local.isSynced()))
+        if (request.acks() != 0 && (needsFollowers || (isClient && local.awaitsDisk()))
                 && produces.size() + appendedThisTurn.size() >= context.limits().maxWaitingProduces())
             return Errors.REQUEST_TIMED_OUT;
-        // A marker may have to read the transaction index. Its coordinator sends it again.
-        if (request.origin().endsTransactions() && local.writes().isBlocked())
+        // Coordinators do not wait at the gate, and would fill the memory while a disk hangs.
+        if (!isClient && local.writes().isOverfull())
             return Errors.NOT_ENOUGH_REPLICAS;
         if (!hasRoom(request))
             return Errors.KAFKA_STORAGE_ERROR;
@@ -207,7 +205,6 @@ final class LeaderAppends {
         boolean isUnbudgeted = request.listener().isUnbudgeted(request.records());
         if (isUnbudgeted)
             local.log().write();
-        isAnyStaged = true;
         appendedThisTurn.add(new PendingProduce(isUnbudgeted ? request.withoutRecords() : request, success,
                 isr.registration().leaderEpoch(), context.nowMs()));
     }
@@ -215,14 +212,9 @@ final class LeaderAppends {
     /** Writes all batches of the turn at once, then answers their requests or adds them to the pending ones. */
     void write() {
         local.log().write();
-        isAnyStaged = false;
         if (appendedThisTurn.isEmpty())
             return;
-        if (local.writes().isBlocked()) {
-            appendedThisTurn.forEach(each -> timer.fireBy(each.deadlineMs()));
-            return;
-        }
-        // The shard may have been stuck, in this write or before it, while the metadata that ends this epoch was queued.
+        // The shard may have been stuck while the metadata that ends this epoch was queued.
         if (context.cluster().isLedByAnother(local.id(), isr.registration().leaderEpoch())) {
             refuseUnwritten();
             return;
@@ -232,16 +224,6 @@ final class LeaderAppends {
         for (int i = 0; i < written.size(); i++) written(written.get(i));
         written.clear();
         spare = written;
-    }
-
-    /** Fails the requests whose timeouts have expired while the disk is blocked. Their batches may still be written. */
-    void expireUnwritten() {
-        if (appendedThisTurn.isEmpty() || isAnyStaged || !local.writes().isBlocked())
-            return;
-        List<PendingProduce> expired = new ArrayList<>();
-        appendedThisTurn.removeIf(each -> each.deadlineMs() <= context.nowMs() && expired.add(each));
-        appendedThisTurn.forEach(each -> timer.fireBy(each.deadlineMs()));
-        fail(expired, Errors.REQUEST_TIMED_OUT);
     }
 
     private void written(PendingProduce produce) {

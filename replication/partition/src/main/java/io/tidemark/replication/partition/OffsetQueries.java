@@ -42,9 +42,8 @@ final class OffsetQueries {
             return found;
         PartitionLog log = local.log();
         try {
-            Long end = local.writes().isBlocked() ? null
-                    : log.attempt(local.pendingReader("ends of epochs", true),
-                            () -> new EpochGaps(log).latestEnd(found.end().endOffset()));
+            Long end = log.attempt(local.pendingReader("ends of epochs", true),
+                    () -> new EpochGaps(log).latestEnd(found.end().endOffset()));
             return end == null ? FoundEpochEnd.failed(Errors.OFFSET_NOT_AVAILABLE)
                     : new FoundEpochEnd(Errors.NONE, new EpochEndOffset(found.end().leaderEpoch(), end));
         } catch (DamagedLogException e) {
@@ -84,8 +83,7 @@ final class OffsetQueries {
             return FoundOffset.of(-1, -1, -1);
         if (timestampMs < OffsetQuery.MAX_TIMESTAMP)
             return FoundOffset.failed(Errors.UNSUPPORTED_VERSION);
-        return local.writes().isBlocked() ? FoundOffset.PENDING
-                : byTimestamp(local, query, isHighWatermarkBehind);
+        return byTimestamp(local, query, isHighWatermarkBehind);
     }
 
     private static long bound(PartitionLog log, OffsetQuery query) {

@@ -23,7 +23,7 @@ final class OwnSyncTime {
 
     /** Called after a flush, with the offset that the oldest waiting write requires. */
     void flushed(long requiredOffset, long nowMs) {
-        if (local.isSynced() && flushedOffset < requiredOffset)
+        if (local.awaitsDisk() && flushedOffset < requiredOffset)
             unsyncedMs = nowMs;
         flushedOffset = local.replicatedOffset();
     }

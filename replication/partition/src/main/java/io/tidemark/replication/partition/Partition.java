@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * One replica of a partition on this broker: a state machine over its log, whose states are drawn in the package
  * documentation. Metadata makes it lead or follow ({@link #assign}). It handles requests of producers, consumers and
  * followers, and the fetch responses of its leader. All methods are called on the shard that owns it, and do not
- * block except for reads and writes of the page cache. When the disk fails the replica goes offline for good, and all
+ * block except for reads of the page cache. When the disk fails the replica goes offline for good, and all
  * pending requests fail.
  */
 public final class Partition {
@@ -119,11 +119,6 @@ public final class Partition {
         return jobs.isLogHeld();
     }
 
-    /** Whether a write to its disk hangs, so that using the log would block the shard. */
-    public boolean isDiskBlocked() {
-        return local.writes().isBlocked();
-    }
-
     /** The counts of its topic on this shard. */
     public TopicTraffic traffic() {
         return traffic.topic();
@@ -135,9 +130,9 @@ public final class Partition {
         return now == null ? 0 : local.minInsyncReplicas(now.replicas().size());
     }
 
-    /** Returns whether a replica counts only as far as it has flushed ({@code flush.messages=1}). */
-    public boolean isSynced() {
-        return local.isSynced();
+    /** As {@link LocalReplica#awaitsDisk}. */
+    public boolean awaitsDisk() {
+        return local.awaitsDisk();
     }
 
     /** The progress of its followers; empty unless it leads. */
@@ -235,10 +230,10 @@ public final class Partition {
         });
     }
 
-    /** As {@link #remove}, for a log that may be opened again. Writes nothing to a disk that hangs or is full. */
+    /** As {@link #remove}, for a log that may be opened again. Writes nothing to a disk that is full. */
     public void removeKeepingLog(Runnable whenReleased) {
         end(Errors.UNKNOWN_TOPIC_OR_PARTITION, true, () -> {
-            if (isDiskBlocked() || local.room() != Room.FOR_ALL)
+            if (local.room() != Room.FOR_ALL)
                 local.log().retire();
             else
                 new LogRetirement(local.log()).retire();

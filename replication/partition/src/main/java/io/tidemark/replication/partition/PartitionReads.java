@@ -63,7 +63,7 @@ final class PartitionReads {
     /** A follower whose disk hangs gets no new records. Its readers would wait for them without asking the leader. */
     private static FetchedPartition serveAsFollower(LocalReplica local, PartitionFetch fetch,
             boolean atLeastOneBatch) {
-        return local.writes().isBlocked() || local.writes().isStalled()
+        return local.writes().isStalled()
                 ? FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER)
                 : read(local, fetch, atLeastOneBatch);
     }
@@ -100,11 +100,6 @@ final class PartitionReads {
         FetchedPartition divergence = checkLastFetched(log, fetch);
         if (divergence != null)
             return divergence;
-        if (local.writes().isBlocked() && fetch.fetchOffset() >= log.logStartOffset()
-                && fetch.fetchOffset() <= log.logEndOffset())
-            return fetch.reader() instanceof FetchReader.Repair
-                    ? FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER)
-                    : answer(log, null, List.of(), null, Rest.NONE);
         return switch (fetch.reader()) {
             case FetchReader.Follower _ -> readAll(local, fetch, log.logEndOffset(), atLeastOneBatch);
             case FetchReader.Repair _ -> readAll(local, fetch, log.highWatermark(), atLeastOneBatch);

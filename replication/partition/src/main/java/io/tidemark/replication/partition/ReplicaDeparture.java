@@ -81,13 +81,12 @@ public final class ReplicaDeparture {
     private boolean isLogFree() {
         PartitionLog log = local.log();
         boolean mayFlushLong = local.isFlushing() && !local.isSynced();
-        return jobs.isIdle() && !mayFlushLong && !log.isOffline() && !local.writes().isBlocked()
-                && log.logEndOffset() > 0;
+        return jobs.isIdle() && !mayFlushLong && !log.isOffline() && log.logEndOffset() > 0;
     }
 
     /** Returns whether it can leave now. */
     public boolean isReady() {
-        return isPossible() && writes == 0 && role.isDrained() && !local.isFlushing()
+        return isPossible() && writes == 0 && role.isDrained() && !local.isFlushing() && !local.isCommitting()
                 && (companions == null || companions.isIdle());
     }
 

@@ -31,18 +31,8 @@ final class TurnWrites {
     private void end() {
         List<CurrentRole> ending = written;
         written = spare;
-        writeQueued(ending);
         for (int i = 0; i < ending.size(); i++) ending.get(i).endTurn();
         ending.clear();
         spare = ending;
-    }
-
-    /** Where other threads write, the shard waits for them once in a turn instead of once for each partition. */
-    private static void writeQueued(List<CurrentRole> roles) {
-        boolean isAnyQueued = false;
-        for (int i = 0; i < roles.size(); i++)
-            isAnyQueued |= roles.get(i).submitWrites();
-        if (isAnyQueued)
-            roles.forEach(CurrentRole::awaitWrites);
     }
 }

@@ -57,7 +57,7 @@ public final class DiskTurns {
     /** Returns how long a writer is to wait before it asks again; 0 if it may append. */
     long delayMs(DirectoryWrites disk, Object writer) {
         double bytesPerMs = disk.bytesPerMs();
-        if (bytesPerMs == 0 || disk.isBlocked())
+        if (bytesPerMs == 0)
             return MAX_DELAY_MS;
         Debt debt = Double.isInfinite(bytesPerMs) ? null : debts.get(new DiskWriter(disk, writer));
         double owedBytes = debt == null ? 0 : debt.pay(bytesPerMs, clock.monotonicMs());

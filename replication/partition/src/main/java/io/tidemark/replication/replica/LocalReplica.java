@@ -2,11 +2,13 @@ package io.tidemark.replication.replica;
 
 import io.tidemark.common.disk.DirectoryWrites;
 import io.tidemark.common.port.IoAction;
+import io.tidemark.common.task.Countdown;
 import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.log.GroupCommit;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.log.TailCommits;
 import io.tidemark.replication.pages.ReadPriority;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.repair.RepairPorts;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * This broker's replica: its log, the disk under it, and the offset up to which it counts as replicated. With
- * {@code flush.messages=1} that is the flushed part of the log, else the written part. Owned by the shard.
+ * {@code flush.messages=1} that is the durable part of the log, else the stored part. Owned by the shard.
  */
 public final class LocalReplica {
     /** How often a replica that is ahead of its flush checks whether it may append again. */
@@ -39,6 +41,7 @@ public final class LocalReplica {
     private PartitionLog log;
     private LogDirectory directory;
     private GroupCommit flushes;
+    private TailCommits commits;
     private int minInsyncReplicas;
 
     /** The size of the segments that stay only because they are not in remote storage yet, as last counted. */
@@ -49,7 +52,7 @@ public final class LocalReplica {
 
     /**
      * @param minInsyncReplicas {@code min.insync.replicas}
-     * @param onFlushed runs after each flush, successful or not
+     * @param onFlushed runs after each flush and each commit, successful or not
      * @param wakeReaders wakes the pending fetches
      */
     public LocalReplica(JobContext context, RepairPorts repairs, TopicIdPartition id, String originalName,
@@ -68,6 +71,7 @@ public final class LocalReplica {
         this.directory = directory;
         this.deletions = new DeletionQueue(context);
         this.flushes = flushesOf(log);
+        this.commits = new TailCommits(log, context.shard(), onFlushed);
         this.minInsyncReplicas = minInsyncReplicas;
     }
 
@@ -101,11 +105,13 @@ public final class LocalReplica {
         log = newLog;
         directory = newDirectory;
         flushes = flushesOf(newLog);
+        commits = new TailCommits(newLog, context.shard(), onFlushed);
     }
 
     /** Applies a change of the topic's configuration. */
     public void reconfigure(LogConfig config) {
         log.reconfigure(config);
+        commits.commitIfDue();
         flushes.reconfigured();
     }
 
@@ -160,11 +166,17 @@ public final class LocalReplica {
 
     /** Returns the offset up to which this replica counts as having the log. */
     public long replicatedOffset() {
-        return isSynced() ? Math.min(log.recoveryPoint(), log.logEndOffset()) : log.logEndOffset();
+        return log.safeOffset();
     }
 
-    /** Starts a flush in the background if one is due, or sets a timer for it. */
+    /** Returns whether records count as replicated only some time after their write. */
+    public boolean awaitsDisk() {
+        return isSynced() || log.owner().hasTails();
+    }
+
+    /** Commits what was written, and starts a flush in the background if one is due or sets a timer for it. */
     public void flushIfDue() {
+        commits.commitIfDue();
         flushes.flushIfDue();
     }
 
@@ -172,12 +184,19 @@ public final class LocalReplica {
         return flushes.isRunning();
     }
 
-    /** Starts no flush until {@link #resumeFlushes}, and runs {@code whenStopped} once none runs. */
+    public boolean isCommitting() {
+        return commits.isRunning();
+    }
+
+    /** Starts no flush or commit until {@link #resumeFlushes}, and runs {@code whenStopped} once none runs. */
     void stopFlushes(Runnable whenStopped) {
-        flushes.stop(whenStopped);
+        Countdown running = new Countdown(2, whenStopped);
+        commits.stop(running::countDown);
+        flushes.stop(running::countDown);
     }
 
     void resumeFlushes() {
+        commits.resume();
         flushes.resume();
     }
 

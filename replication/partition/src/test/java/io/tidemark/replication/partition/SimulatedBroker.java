@@ -1,9 +1,11 @@
 package io.tidemark.replication.partition;
 
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Disk;
 import io.tidemark.common.task.Outcome;
 import io.tidemark.replication.cold.ColdReads;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.log.SimulatedTails;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.CommittedIsr;
@@ -62,6 +64,8 @@ final class SimulatedBroker {
     final class Incarnation implements ClusterMetadata, IsrProposer {
         final SimulatedProcess process;
         final SimulatedShard shard;
+        /** Stands for the threads that may wait for the disk. */
+        final SimulatedShard main;
         final LogStore store;
         final Partition partition;
         final SimulatedFetchSessions sessions;
@@ -80,6 +84,7 @@ final class SimulatedBroker {
             process = simulation.scheduler.process("broker-" + id + "." + incarnations++);
             process.setDisk(disk);
             process.onCrash(SimulatedBroker.this::gone);
+            main = process.shard("main");
             shard = process.shard("shard-" + id + "." + incarnations);
             Executor io = process.pool("io-" + id + "." + incarnations, 2, 3, simulation.seed.ioDelayMs());
             fetcher = new SimulatedFetcher(this);
@@ -99,11 +104,15 @@ final class SimulatedBroker {
 
         private LogEnvironment logEnvironment() {
             Clock clock = simulation.scheduler.clock();
-            LogEnvironment owner = new LogEnvironment(disk, clock, random, simulation.faults, 6);
+            Disk tails = SimulatedTails.on(disk, List.of(Path.of("/data")), List.of(shard),
+                    SimulatedTails.TINY, clock,
+                    random,
+                    SimulatedTails.threads(process, simulation.scheduler, simulation.seed.ioDelayMs()));
+            LogEnvironment owner = new LogEnvironment(tails, clock, random, simulation.faults, 6);
             if (!simulation.evictsPages)
                 return owner;
             Executor reads = process.pool("read-" + id + "." + incarnations, 2, 3, READ_DELAY_MS);
-            return owner.with(ColdReads.of(shard, disk, clock, 0, _ -> new ReadThreads(reads, reads)));
+            return owner.with(ColdReads.of(shard, tails, clock, 0, _ -> new ReadThreads(reads, reads)));
         }
 
         SimulatedBroker broker() {
@@ -130,7 +139,7 @@ final class SimulatedBroker {
             every(HEARTBEAT_MS, this::heartbeat);
             every(CHECK_MS, () -> partition.checkLag(false));
             every(CHECK_MS, fetcher::poll);
-            every(CHECKPOINT_MS, store::checkpoint);
+            every(CHECKPOINT_MS, () -> main.run(store::checkpoint));
             if (simulation.evictsPages) {
                 every(EVICTION_MS + random.nextInt(10 * EVICTION_MS), disk.pageCache()::evictPages);
                 every(CHECKPOINT_MS, disk.pageCache()::evictNames);
@@ -154,7 +163,7 @@ final class SimulatedBroker {
                         simulation.sendReliably(ReplicationSimulation.RELIABLE_DELAY_MS, this::receiver,
                                 () -> {
                                     brokerEpoch = epoch;
-                                    store.recordBrokerEpoch(epoch);
+                                    main.run(() -> store.recordBrokerEpoch(epoch));
                                     applyImage();
                                 });
                     });
@@ -339,7 +348,7 @@ final class SimulatedBroker {
     private void close(Incarnation stopping) {
         if (stopping.isOver())
             return;
-        stopping.store.closeCleanly(stopping.brokerEpoch);
+        stopping.main.run(() -> stopping.store.closeCleanly(stopping.brokerEpoch));
         if (disk.isCrashed())
             return;
         stoppedCleanly = true;

@@ -1,6 +1,7 @@
 package io.tidemark.replication.partition;
 
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
@@ -11,7 +12,6 @@ import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.replica.ReplicationLimits;
 import io.tidemark.replication.throttle.ReplicationThrottles;
 import io.tidemark.sim.SeededRandomness;
-import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedShard;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class SimulatedReplicas {
      *
      * @param openSegments the maximum number of open segments
      */
-    public static LogStore store(int brokerId, SimulatedDisk disk, Clock clock, SeededRandomness random,
+    public static LogStore store(int brokerId, Disk disk, Clock clock, SeededRandomness random,
             FaultHandler faults, int openSegments, LogConfig config, List<Path> directories) {
         return store(brokerId, new LogEnvironment(disk, clock, random, faults, openSegments), config,
                 directories);

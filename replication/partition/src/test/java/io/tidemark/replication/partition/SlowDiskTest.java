@@ -9,10 +9,10 @@ import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.OneReplica.ProduceResults;
+import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.replica.DiskTurns;
 import io.tidemark.replication.request.LeaderResponse;
 import io.tidemark.replication.request.ProduceRequest;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,10 +30,20 @@ class SlowDiskTest implements DirectoryWrites {
     private static final int BATCH_BYTES = 200_000;
 
     private final OneReplica it = new OneReplica(LogConfig.DEFAULT, 1);
-    private final List<Runnable> listeners = new ArrayList<>();
     private double bytesPerMs = Double.POSITIVE_INFINITY;
-    private boolean isBlocked;
+    private long stalledMs;
+    private boolean isOverfull;
     private boolean isUnderHeavyLoad;
+
+    @Override
+    public long stalledMs() {
+        return stalledMs;
+    }
+
+    @Override
+    public boolean isOverfull() {
+        return isOverfull;
+    }
 
     @Override
     public boolean isUnderHeavyLoad() {
@@ -45,25 +55,10 @@ class SlowDiskTest implements DirectoryWrites {
         return bytesPerMs;
     }
 
-    @Override
-    public boolean isBlocked() {
-        return isBlocked;
-    }
-
-    @Override
-    public void whenUnblocked(Runnable task) {
-        listeners.add(task);
-    }
-
     @BeforeEach
     void lead() {
         it.store.directories().getFirst().paceBy(this);
         it.lead(1, 1);
-    }
-
-    private void unblock() {
-        isBlocked = false;
-        listeners.forEach(it::run);
     }
 
     @ParameterizedTest
@@ -158,16 +153,21 @@ class SlowDiskTest implements DirectoryWrites {
         return replica.fetching();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, ProduceRequest.ALL})
-    void incompleteWriteIsAnsweredAtItsTimeout(int acks) {
-        isBlocked = true;
-        ProduceResults write = it.produce(acks);
-        it.passMs(1_000);
-        assertThat(write.error()).isEqualTo(Errors.REQUEST_TIMED_OUT);
-        unblock();
-        assertThat(write.results).hasSize(1);
-        assertThat(write.recordsDone).isOne();
+    @Test
+    void aCoordinatorDoesNotWaitAtTheGateButIsRefusedOnceTheMemoryIsOverfull() {
+        bytesPerMs = 0;
+        assertThat(appendAsCoordinator().error()).isEqualTo(Errors.NONE);
+        isOverfull = true;
+        assertThat(appendAsCoordinator().error()).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+        assertThat(it.log.logEndOffset()).isOne();
+    }
+
+    private ProduceResults appendAsCoordinator() {
+        ProduceResults results = new ProduceResults();
+        it.run(() -> it.partition
+                .append(new ProduceRequest(Batches.of(0, new byte[10]), AppendOrigin.COORDINATOR,
+                        ProduceRequest.ALL, 1_000, ProduceRequest.ANY_EPOCH, results)));
+        return results;
     }
 
     @Test
@@ -179,33 +179,6 @@ class SlowDiskTest implements DirectoryWrites {
         it.follow(2, 2);
         it.passMs(DiskTurns.MAX_DELAY_MS);
         assertThat(write.results.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, ProduceRequest.ALL})
-    void incompleteWriteIsNeitherAcknowledgedNorRead(int acks) {
-        isBlocked = true;
-        ProduceResults write = it.produce(acks);
-        assertThat(it.followerFetches(2, 0, 1).bytes()).isZero();
-        it.passMs(600);
-        assertThat(write.results).isEmpty();
-        assertThat(it.log.highWatermark()).isZero();
-
-        unblock();
-        assertThat(it.followerFetches(2, 0, 1).bytes()).isPositive();
-        it.followerFetches(2, 1, 1);
-        assertThat(write.error()).isEqualTo(Errors.NONE);
-    }
-
-    @Test
-    void blockedLeaderStepsDownAndReportsNoPositionUntilItsWritesAreComplete() {
-        isBlocked = true;
-        ProduceResults write = it.produce(1);
-        it.follow(2, 2);
-        assertThat(write.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
-        assertThat(it.call(it.partition.fetching()::throttledMs)).isPositive();
-        unblock();
-        assertThat(it.call(it.partition.fetching()::throttledMs)).isZero();
     }
 
     @ParameterizedTest
@@ -232,11 +205,11 @@ class SlowDiskTest implements DirectoryWrites {
     /** Old versions of librdkafka send no leader epoch, so only an error makes them look for the new leader. */
     @Test
     void formerLeaderSendsConsumersAwayWhileItsDiskHangs() {
-        isBlocked = true;
+        stalledMs = STALLED_AFTER_MS;
         assertThat(it.consumerFetches(0, false).error()).isEqualTo(Errors.NONE);
         it.follow(2, 2);
         assertThat(it.consumerFetches(0, false).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
-        unblock();
+        stalledMs = 0;
         assertThat(it.consumerFetches(0, false).error()).isEqualTo(Errors.NONE);
     }
 

@@ -93,8 +93,6 @@ record PinnedLog(CopiedLog.LogMark mark, LogPin pin) {
         if (!pin.protects(log))
             throw new TransientFailure(
                     "The log of " + mark.id().topicPartition() + " was moved, or not copied in time.");
-        if (partition.isDiskBlocked())
-            return Optional.empty();
         LogRead read = log.attempt(LOCAL_READER, () -> pin.read(log, offset, mark.endOffset(), READ_BYTES));
         return read instanceof LogRead.OutOfRange || read instanceof LogRead.Damaged
                 ? fetch(partition, offset) : Optional.ofNullable(read);

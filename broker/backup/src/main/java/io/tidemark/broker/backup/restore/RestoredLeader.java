@@ -71,7 +71,7 @@ final class RestoredLeader implements RestoredLog {
                 throw new TransientFailure("The log of " + partition() + " has changed.");
             if (!copy.hasRoom())
                 throw failure("its disk is full");
-            if (copy.log().highWatermark() < replicated || partition.isDiskBlocked())
+            if (copy.log().highWatermark() < replicated)
                 return Optional.empty();
             String refusal = copy.append(batches);
             if (refusal != null && copy.isLeading())

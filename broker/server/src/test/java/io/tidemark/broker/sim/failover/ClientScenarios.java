@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sim.ProduceFrames;
 import io.tidemark.replication.log.Batches;
+import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.log.SimulatedTails;
 import io.tidemark.replication.partition.History;
 import io.tidemark.replication.partition.History.ObservedRecord;
 import io.tidemark.replication.request.ProduceRequest;
@@ -126,10 +128,10 @@ public final class ClientScenarios {
     abstract static class WriterLeaves extends FailoverScenario {
         @Override
         FailoverSetup setup(long seed) {
-            return new FailoverSetup(1, hasQueuedWrites(), "leader.failover.delay.ms=60000", "");
+            return new FailoverSetup(1, hasTails(), "leader.failover.delay.ms=60000", "");
         }
 
-        abstract boolean hasQueuedWrites();
+        abstract boolean hasTails();
 
         static List<Integer> storedNumbers(FailoverWorld world, FailoverBroker leader) {
             world.runForMs(5_000);
@@ -141,7 +143,7 @@ public final class ClientScenarios {
     /** Of the requests that a writer without idempotence leaves in a stuck broker's socket, at most one is stored twice. */
     public static final class RepeatedWrites extends WriterLeaves {
         @Override
-        boolean hasQueuedWrites() {
+        boolean hasTails() {
             return false;
         }
 
@@ -178,13 +180,14 @@ public final class ClientScenarios {
         private static final int RECORD_BYTES = 100_000;
 
         @Override
-        boolean hasQueuedWrites() {
+        boolean hasTails() {
             return true;
         }
 
         @Override
         void run(FailoverWorld world, FailoverBroker leader, long seed) {
-            int count = 30 + world.random.nextInt(20);
+            int count = (int) (SimulatedTails.USUAL.memoryBytes() / RECORD_BYTES) + 30
+                    + world.random.nextInt(20);
             ScriptedClient writer = new ScriptedClient(world, leader.id);
             warmUp(world, leader, HEARTBEAT_MS);
             Runnable end = stall(leader);
@@ -193,10 +196,13 @@ public final class ClientScenarios {
             world.runForMs(1_000);
             long unreadBytes = leader.running().clients.unreadBytes();
             assertThat(unreadBytes).isGreaterThan(RECORD_BYTES);
+            long endOffset = leader.read(ORDERS, PartitionLog::logEndOffset);
             writer.close();
             world.runForMs(world.random.nextInt(4_000) + 100);
+            // The tail takes a few more records at a falling rate, and each makes room for one request.
+            long appended = leader.read(ORDERS, PartitionLog::logEndOffset) - endOffset;
             assertThat(leader.running().clients.unreadBytes()).as("bytes in the socket")
-                    .isEqualTo(unreadBytes);
+                    .isGreaterThan(Math.max(RECORD_BYTES, unreadBytes - (appended + 1) * RECORD_BYTES));
             end.run();
 
             assertThat(storedNumbers(world, leader)).isEqualTo(IntStream.range(0, count).boxed().toList());

@@ -19,10 +19,11 @@ import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.config.key.QuorumKeys;
+import io.tidemark.common.disk.DiskThreads;
 import io.tidemark.common.disk.PacedDisk;
-import io.tidemark.common.disk.WriteLimits;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.peer.Allowance;
+import io.tidemark.common.port.Disk;
 import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.AdaptiveTimeouts;
 import io.tidemark.controller.call.ControllerCalls;
@@ -35,6 +36,7 @@ import io.tidemark.replication.directory.LogDirectoryRefusedException;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.log.SimulatedTails;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.repair.DamageListener;
 import io.tidemark.replication.repair.RepairSource;
@@ -71,8 +73,7 @@ final class FailoverBroker {
         final List<SimulatedShard> shards = Stream.generate(() -> process.shard(process + " data"))
                 .limit(1 + random.nextInt(2)).toList();
         final HangingDisk volumes = new HangingDisk(disk, directories, world.scheduler);
-        final LogStore store = openLogs(new PacedDisk(volumes, directories, shards, writeLimits, clock,
-                new ProcessDiskThreads(process, world.scheduler)));
+        final LogStore store = openLogs(volumes, shards, SimulatedTails.threads(process, world.scheduler, 0));
         final MetadataCache images;
         final ReplicaHost replicas;
         final ClientPort clients;
@@ -180,7 +181,7 @@ final class FailoverBroker {
     private final SeededRandomness random;
     private final SimulatedDisk disk;
     private final List<Path> directories;
-    private final WriteLimits writeLimits;
+    private final boolean hasTails;
     private final NodeConfig config;
     private BrokerProcess running;
     private int lives;
@@ -197,22 +198,28 @@ final class FailoverBroker {
         disk = new SimulatedDisk(random.nextLong()).withClock(clock);
         directories = IntStream.range(0, setup.directories()).mapToObj(each -> Path.of("/data-" + each))
                 .toList();
-        writeLimits = WriteLimits.of(WriteLimits.MIN_DIRTY_BYTES, directories.size(), 1, 1,
-                setup.hasQueuedWrites());
+        hasTails = setup.hasTails();
         config = NodeConfigs.of("node.id=" + id, "process.roles=broker", FailoverWorld.QUORUM_SETTINGS,
                 "listeners=PLAINTEXT://" + host + ":" + SimulatedLink.PORT, "min.insync.replicas=2",
                 setup.ofBrokers());
         running = new BrokerProcess();
     }
 
-    private LogStore openLogs(PacedDisk volumes) {
+    private LogStore openLogs(Disk volumes, List<SimulatedShard> shards, DiskThreads threads) {
+        if (hasTails)
+            return openLogs(SimulatedTails.on(volumes, directories, shards, SimulatedTails.USUAL, clock,
+                    random, threads));
+        PacedDisk paced = SimulatedTails.paced(volumes, directories, clock, threads);
+        LogStore store = openLogs(paced);
+        store.directories().forEach(each -> each.paceBy(paced.writesTo(each.path())));
+        return store;
+    }
+
+    private LogStore openLogs(Disk volumes) {
         LogEnvironment owner = new LogEnvironment(volumes, clock, random, world.faults, OPEN_SEGMENTS);
         try {
-            LogStore store = LogStore
-                    .open(new LogStore.Setup(volumes, clock, random, world.faults, _ -> owner,
-                            _ -> LogConfig.DEFAULT, 1), directories, id, FailoverWorld.CLUSTER_ID);
-            store.directories().forEach(each -> each.paceBy(volumes.writesTo(each.path())));
-            return store;
+            return LogStore.open(new LogStore.Setup(volumes, clock, random, world.faults, _ -> owner,
+                    _ -> LogConfig.DEFAULT, 1), directories, id, FailoverWorld.CLUSTER_ID);
         } catch (LogDirectoryRefusedException e) {
             throw new AssertionError(e);
         }

@@ -6,11 +6,12 @@ import io.tidemark.sim.SeededRandomness;
  * The configuration of a simulated cluster.
  *
  * @param directories the number of log directories of each broker
- * @param hasQueuedWrites false if a disk that hangs stops the shards that write to it
+ * @param hasTails false to let the shards write for themselves, so that a disk that hangs stops them. That stands in for
+ *     whatever else can: a read of a page that was just evicted, or a bug
  * @param ofControllers lines of the controllers' files
  * @param ofBrokers lines of the brokers' files
  */
-record FailoverSetup(int directories, boolean hasQueuedWrites, String ofControllers, String ofBrokers) {
+record FailoverSetup(int directories, boolean hasTails, String ofControllers, String ofBrokers) {
     /** Returns the product's default times, with disks that depend on the seed. */
     static FailoverSetup of(long seed) {
         SeededRandomness random = new SeededRandomness(seed).fork("setup");
@@ -23,6 +24,6 @@ record FailoverSetup(int directories, boolean hasQueuedWrites, String ofControll
     }
 
     FailoverSetup withSettings(String controllers, String brokers) {
-        return new FailoverSetup(directories, hasQueuedWrites, controllers, brokers);
+        return new FailoverSetup(directories, hasTails, controllers, brokers);
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** A disk whose log directories can hang as a frozen file system does: each change blocks its thread, and reads go on. */
 final class HangingDisk extends ForwardingDisk {
@@ -55,6 +56,12 @@ final class HangingDisk extends ForwardingDisk {
         }
 
         @Override
+        public void overwrite(ByteBuffer source, long position) throws IOException {
+            volume.beforeChange();
+            super.overwrite(source, position);
+        }
+
+        @Override
         public void truncate(long size) throws IOException {
             volume.beforeChange();
             super.truncate(size);
@@ -90,6 +97,11 @@ final class HangingDisk extends ForwardingDisk {
         if (mode != Mode.READ)
             volumeOf(path).beforeChange();
         return new HangingFile(disk.open(path, mode), volumeOf(path));
+    }
+
+    @Override
+    public @Nullable DiskFile openDirect(Path file) {
+        return null;
     }
 
     @Override

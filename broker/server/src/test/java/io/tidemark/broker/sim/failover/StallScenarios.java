@@ -14,14 +14,14 @@ public final class StallScenarios {
 
     /**
      * A stall counts from the first write, and is tolerated for the session less half a heartbeat. The other brokers need up
-     * to two heartbeats to learn of it and one probe to show that they work. A stuck shard is noticed later than a queue.
+     * to two heartbeats to learn of it and one probe to show that they work. A stuck shard is noticed later than a commit.
      */
     private static void requireReplacedAfterStall(FailoverWorld world, TopicIdPartition partition,
             long sinceMs,
-            long delayMs, boolean isQueued) {
+            long delayMs, boolean hasTails) {
         assertThat(world.awaitSuccessor(partition) - sinceMs - delayMs)
                 .as("ms from the stall to the next leader of %s, without its delay", partition.topic())
-                .isBetween(isQueued ? 1_250L : 1_000L, isQueued ? 1_650L : 1_900L);
+                .isBetween(hasTails ? 1_250L : 1_000L, hasTails ? 1_650L : 1_900L);
     }
 
     /** A leader whose disk hangs is replaced after the session and each topic's delay. */
@@ -29,7 +29,7 @@ public final class StallScenarios {
         @Override
         void run(FailoverWorld world, FailoverBroker leader, long seed) {
             int delayMs = 1_000 + world.random.nextInt(6_000);
-            boolean isQueued = setup(seed).hasQueuedWrites();
+            boolean hasTails = setup(seed).hasTails();
             world.setFailoverDelay(CLICKS, delayMs);
             world.addWriters(ORDERS, mixOf(seed));
             world.addWriters(CLICKS, mixOf(seed));
@@ -37,8 +37,8 @@ public final class StallScenarios {
             long sinceMs = world.nowMs();
             world.leaders.expectStall(leader.id, Integer.MAX_VALUE);
             Runnable end = stall(leader);
-            requireReplacedAfterStall(world, ORDERS, sinceMs, 0, isQueued);
-            requireReplacedAfterStall(world, CLICKS, sinceMs, delayMs, isQueued);
+            requireReplacedAfterStall(world, ORDERS, sinceMs, 0, hasTails);
+            requireReplacedAfterStall(world, CLICKS, sinceMs, delayMs, hasTails);
             end.run();
         }
     }
@@ -68,7 +68,7 @@ public final class StallScenarios {
         }
     }
 
-    /** With queued writes, a directory that hangs holds up the partitions of another one only once, and briefly. */
+    /** A directory that hangs does not hold up the partitions of another one. */
     public static final class HealthyDirectory extends FailoverScenario {
         @Override
         FailoverSetup setup(long seed) {
@@ -86,7 +86,7 @@ public final class StallScenarios {
             for (long endMs = world.nowMs() + 5_000; world.nowMs() < endMs;) {
                 int before = healthy.acknowledged();
                 assertThat(world.msUntil("the writer continues", () -> healthy.acknowledged() > before))
-                        .as("ms between two records in the healthy directory").isLessThan(600);
+                        .as("ms between two records in the healthy directory").isLessThan(300);
             }
             assertThat(healthy.failures()).isEmpty();
             assertThat(world.leaders.of(ORDERS).leader()).isEqualTo(leader.id);

@@ -191,8 +191,8 @@ public final class ClusterMutations {
                             "charge(writes(), writer, bytes)",
                             "charge(writes(), id, bytes)")),
             new Mutation("dirty bytes have no limit", SlowDisks.class, 0,
-                    "io.tidemark.common.disk.WriteBack",
-                    "if (roomBytes >= shareBytes / 2)", "if (true)"));
+                    "io.tidemark.common.disk.WriteRate",
+                    "if (roomBytes >= bufferBytes / 2)", "if (true)"));
 
     private static final List<Mutation> OF_TRANSACTIONS = List.of(
             new Mutation("a late end of a transaction ends the next one (KAFKA-17754)",

@@ -250,6 +250,10 @@ public final class IndexFile {
         return buffer == null ? 0 : buffer.position() / width;
     }
 
+    private void removeTornEntry(DiskFile file) throws IOException {
+        files.environment().disk().blockShard(() -> file.truncate((long) written * width));
+    }
+
     private DiskFile file(boolean forAppend) throws IOException {
         return shared(forAppend).file();
     }
@@ -264,7 +268,7 @@ public final class IndexFile {
             Disk.Mode mode = forAppend ? Disk.Mode.APPEND : Disk.Mode.READ;
             file = files.open(path(), mode);
             if (forAppend)
-                file.file().truncate((long) written * width);
+                removeTornEntry(file.file());
             open = file;
             openForAppend = forAppend;
         }

@@ -5,6 +5,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.replication.cold.ColdReads;
+import io.tidemark.replication.journal.TailDisk;
 import io.tidemark.replication.producer.ProducerBudget;
 import io.tidemark.replication.record.BatchScanner;
 import java.nio.ByteBuffer;
@@ -74,6 +75,11 @@ public final class LogEnvironment {
     public LogEnvironment with(ColdReads ofShard) {
         coldReads = ofShard;
         return this;
+    }
+
+    /** Whether the calling thread's appends stay in memory until they are committed, as those of a broker's shards do. */
+    public boolean hasTails() {
+        return disk instanceof TailDisk tails && tails.isOnShard();
     }
 
     public ColdReads coldReads() {

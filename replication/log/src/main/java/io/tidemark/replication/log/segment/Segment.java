@@ -231,7 +231,8 @@ public final class Segment {
     }
 
     /** Runs work that reads all batches and changes the indexes, and so cannot be abandoned. */
-    public void scanWhole(IoAction work) throws IOException {
+    public void scanWhole(IoAction rebuild) throws IOException {
+        IoAction work = () -> files.environment().disk().blockShard(rebuild);
         if (files.environment().coldReads().isAttempting())
             files.environment().coldReads().scanWhole(openLog(false), writtenSize, work);
         else
@@ -406,7 +407,7 @@ public final class Segment {
 
     /** Returns the open log file; a caller that keeps it must retain it. */
     public SharedFile openLog(boolean forAppend) throws IOException {
-        long nowNanos = touch();
+        touch();
         SharedFile file = log;
         if (file != null && forAppend && !openForAppend) {
             file.release();
@@ -418,9 +419,6 @@ public final class Segment {
             log = file;
             openForAppend = forAppend;
         }
-        CachedPages pages = file.pages();
-        if (forAppend && pages != null)
-            pages.beforeAppend(writtenSize, nowNanos);
         return file;
     }
 
@@ -473,9 +471,7 @@ public final class Segment {
             transactionSummary = null;
     }
 
-    private long touch() {
-        long nowNanos = files.environment().clock().monotonicNanos();
-        files.environment().openFiles().touch(lastUse, nowNanos);
-        return nowNanos;
+    private void touch() {
+        files.environment().openFiles().touch(lastUse, files.environment().clock().monotonicNanos());
     }
 }

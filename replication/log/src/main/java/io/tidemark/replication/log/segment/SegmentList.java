@@ -1,9 +1,11 @@
 package io.tidemark.replication.log.segment;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The segments of a log by base offset; the last one is active. Never empty. Owned by one thread. */
 public final class SegmentList {
@@ -79,6 +81,13 @@ public final class SegmentList {
 
     public boolean isPinned() {
         return isPinned;
+    }
+
+    /** Returns the files of the closed segments with records from an offset on. */
+    public List<Path> closedPathsFrom(long offset) {
+        return offset >= active().baseOffset() ? List.of()
+                : IntStream.range(Math.max(0, floor(offset)), count - 1).mapToObj(i -> get(i).path())
+                        .toList();
     }
 
     /** Closes the files of all segments; they are opened again on use. */

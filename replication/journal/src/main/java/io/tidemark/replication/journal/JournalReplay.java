@@ -1,0 +1,122 @@
+package io.tidemark.replication.journal;
+
+import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.port.IoAction;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the entries of a journal into their segments, and empties it. The journal changes only after the segments are
+ * synced, so a crash in between repeats the replay. Used by the thread that opens the directory; blocks.
+ */
+public final class JournalReplay {
+    /** The suffix of a journal that was set aside. */
+    private static final String DAMAGED = ".damaged";
+    private static final int MAX_OPEN_FILES = 256;
+
+    private static final Logger LOG = LoggerFactory.getLogger(JournalReplay.class);
+
+    private final Disk disk;
+    private final Path directory;
+    private final Path path;
+    private final Map<String, DiskFile> open = new LinkedHashMap<>();
+    private final Set<String> written = new LinkedHashSet<>();
+
+    public JournalReplay(Disk disk, Path directory) {
+        this.disk = disk;
+        this.directory = directory;
+        path = directory.resolve(JournalHeader.FILE_NAME);
+    }
+
+    /**
+     * Replays the journal, if there is one.
+     *
+     * @param isMarked whether the directory is marked as needing it. Otherwise a program that does not know the journal may
+     *     have changed the segments, and nothing is written over them
+     * @param recordLoss records on disk that any log may lack acknowledged records
+     */
+    public void run(boolean isMarked, IoAction recordLoss) throws IOException {
+        try (JournalScan scan = JournalScan.of(disk, directory)) {
+            if (scan != null && isMarked)
+                replay(scan);
+            String problem = problemOf(scan, isMarked);
+            JournalHeader header = scan == null ? null : scan.header();
+            if (problem != null)
+                setAside(problem, recordLoss);
+            else if (scan != null && header != null && header.isInUse())
+                empty(header.startingAt(scan.nextSequence(), false));
+        }
+    }
+
+    private static @Nullable String problemOf(@Nullable JournalScan scan, boolean isMarked)
+            throws IOException {
+        if (scan == null)
+            return isMarked ? "it is missing" : null;
+        if (isMarked)
+            return scan.damage();
+        return scan.frames().isEmpty() ? null : "meta.properties was replaced or edited";
+    }
+
+    private void replay(JournalScan scan) throws IOException {
+        ReplayRules rules = new ReplayRules(disk, directory);
+        try {
+            for (JournalScan.FrameAt frame : scan.frames()) {
+                for (Frame.Entry entry : scan.entries(frame)) {
+                    if (rules.accept(entry))
+                        fileOf(entry.name()).overwrite(entry.bytes(), entry.position());
+                }
+            }
+            for (String name : List.copyOf(written))
+                fileOf(name).force();
+        } finally {
+            closeAll();
+        }
+        if (!written.isEmpty())
+            LOG.info("Replayed {} frames of the journal of {} into {} segments", scan.frames().size(),
+                    directory,
+                    written.size());
+    }
+
+    private DiskFile fileOf(String name) throws IOException {
+        DiskFile file = open.get(name);
+        if (file == null) {
+            if (open.size() == MAX_OPEN_FILES)
+                closeAll();
+            file = disk.open(directory.resolve(name), Disk.Mode.APPEND);
+            open.put(name, file);
+            written.add(name);
+        }
+        return file;
+    }
+
+    private void closeAll() throws IOException {
+        for (DiskFile each : open.values())
+            each.close();
+        open.clear();
+    }
+
+    private void empty(JournalHeader emptied) throws IOException {
+        try (DiskFile file = disk.open(path, Disk.Mode.APPEND)) {
+            emptied.write(file);
+        }
+    }
+
+    private void setAside(String problem, IoAction recordLoss) throws IOException {
+        LOG.error("Failed to replay all of {}: {}. The logs of this directory may lack their newest records,"
+                + " and will copy them from other replicas", path, problem);
+        recordLoss.run();
+        if (disk.exists(path)) {
+            disk.rename(path, directory.resolve(JournalHeader.FILE_NAME + DAMAGED));
+            disk.syncDirectory(directory);
+        }
+    }
+}

@@ -1,0 +1,327 @@
+package io.tidemark.replication.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.port.IoAction;
+import io.tidemark.replication.checkpoint.AtomicFile;
+import io.tidemark.replication.directory.MetaProperties;
+import io.tidemark.replication.inspect.LogTree;
+import io.tidemark.replication.journal.WriterCounts;
+import io.tidemark.sim.DiskOperation;
+import io.tidemark.sim.QuietLogging;
+import io.tidemark.sim.SeededRandomness;
+import io.tidemark.sim.SimulatedDisk;
+import io.tidemark.sim.SimulatedScheduler;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The rules of the tails and the journal, one at a time. {@link JournalCrashWorld} mixes them. */
+@ExtendWith(QuietLogging.class)
+class JournalTest {
+    private static final Path JOURNAL = JournaledNode.DATA.resolve(".tidemark_journal");
+    private static final Path META = JournaledNode.DATA.resolve(MetaProperties.FILE_NAME);
+    private static final Path SEGMENT = JournaledNode.DATA.resolve("t-0/00000000000000000000.log");
+    private static final LogConfig SYNCED = LogConfig.DEFAULT.with(LogConfig.Flushing.ALWAYS);
+    private static final int BLOCK = Disk.DIRECT_BLOCK_BYTES;
+    private static final int FIRST_FRAME_AT = 2 * BLOCK;
+
+    private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
+    private final SeededRandomness random = new SeededRandomness(1);
+    private final SimulatedDisk disk = new SimulatedDisk(1);
+    private JournaledNode node = newNode();
+    private final JournaledNode.OpenLog log = open(0);
+
+    private JournaledNode newNode() {
+        return new JournaledNode(scheduler, disk, random, SYNCED, SimulatedTails.TINY, 0);
+    }
+
+    /** Returns a log whose next commit goes into the journal. It has two records. */
+    private JournaledNode.OpenLog open(int number) {
+        JournaledNode.OpenLog opened = node.open(number, () -> {});
+        node.store.recordBrokerEpoch(1);
+        append(opened, 10);
+        append(opened, 10);
+        return opened;
+    }
+
+    private ByteBuffer append(JournaledNode.OpenLog to, int bytes) {
+        ByteBuffer batch = node.shard.call(() -> to.append(bytes));
+        scheduler.runForMs(0, 10_000);
+        return batch;
+    }
+
+    private void appendJournaled(int records) {
+        long before = node.writer().counts().journalSyncs().count();
+        for (int i = 0; i < records; i++)
+            append(log, 100);
+        assertThat(node.writer().counts().journalSyncs().count() - before).isEqualTo(records);
+        assertThat(log.log.durableOffset()).isEqualTo(log.log.logEndOffset());
+    }
+
+    private void losePower() {
+        node.process.kill();
+        disk.powerFailure(random);
+        disk.restart();
+    }
+
+    private long endAfterStart() {
+        node = newNode();
+        return Objects.requireNonNull(node.store.log(JournaledNode.partition(0))).logEndOffset();
+    }
+
+    private String version() throws Exception {
+        return Objects.requireNonNull(new AtomicFile(disk, META).readText(1_000)).lines()
+                .filter(line -> line.startsWith("version=")).findAny().orElseThrow();
+    }
+
+    // ---- offsets
+
+    @Test
+    void aRecordIsReadFromMemoryThenDurableInTheJournalAndLaterInItsSegment() throws IOException {
+        long size = disk.size(SEGMENT);
+        ByteBuffer batch = node.shard.call(() -> log.append(100));
+        assertThat(node.shard.call(() -> JournaledNode.batchAt(log.log, 2))).isEqualTo(batch);
+        assertThat(log.log.safeOffset()).isEqualTo(2);
+
+        scheduler.runForMs(0, 10_000);
+        assertThat(log.log.durableOffset()).isEqualTo(3);
+        assertThat(log.log.recoveryPoint()).isLessThan(3);
+        assertThat(disk.size(SEGMENT)).isEqualTo(size);
+
+        scheduler.runForMs(1_000, 10_000);
+        assertThat(disk.size(SEGMENT)).isEqualTo(size + batch.remaining());
+    }
+
+    @Test
+    void aLogThatOptsOutCountsARecordOnceTheKernelHasItAndUsesNoJournal() throws IOException {
+        log.log.reconfigure(LogConfig.DEFAULT);
+        append(log, 10);
+        long syncs = node.writer().counts().journalSyncs().count();
+        long size = disk.size(SEGMENT);
+        ByteBuffer batch = node.shard.call(() -> log.append(100));
+        assertThat(log.log.safeOffset()).isEqualTo(3);
+
+        scheduler.runForMs(0, 10_000);
+        assertThat(log.log.safeOffset()).isEqualTo(4);
+        assertThat(disk.size(SEGMENT)).isEqualTo(size + batch.remaining());
+        assertThat(node.writer().counts().journalSyncs().count()).isEqualTo(syncs);
+    }
+
+    @Test
+    void anIdleDirectoryHasNoTimerAndNoMemory() {
+        appendJournaled(3);
+        scheduler.runUntilIdle(10_000);
+        assertThat(node.writer().tailRoomBytes()).isEqualTo(SimulatedTails.TINY.memoryBytes());
+    }
+
+    // ---- the two ways
+
+    @Test
+    void manyLogsShareOneWriteOfTheJournal() {
+        List<JournaledNode.OpenLog> logs = List.of(log, open(1), open(2), open(3));
+        WriterCounts counts = node.writer().counts();
+        long before = counts.journalSyncs().count() + counts.segmentSyncs().count();
+        node.shard.run(() -> logs.forEach(each -> each.append(100)));
+        scheduler.runForMs(0, 10_000);
+        assertThat(logs).allMatch(each -> each.log.durableOffset() == 3);
+        assertThat(counts.journalSyncs().count() + counts.segmentSyncs().count()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void aSaturatedDiskWritesLargeCommitsOnlyOnce() {
+        List<JournaledNode.OpenLog> logs = List.of(log, open(1));
+        long before = node.writer().counts().journalBytes();
+        node.shard.run(() -> logs.forEach(each -> each.append(3 * BLOCK)));
+        scheduler.runForMs(0, 10_000);
+        assertThat(logs).allMatch(each -> each.log.durableOffset() == 3);
+        assertThat(node.writer().counts().journalBytes() - before).isEqualTo(BLOCK);
+        losePower();
+        assertThat(endAfterStart()).isEqualTo(3);
+    }
+
+    @Test
+    void anIdleLogDoesNotKeepTheJournalFromBeingRecycled() throws IOException {
+        appendJournaled(1);
+        JournaledNode.OpenLog busy = open(1);
+        for (int i = 0; i < 200; i++)
+            append(busy, 100);
+        assertThat(node.writer().counts().journalBytes()).isGreaterThan(4 * disk.size(JOURNAL));
+        losePower();
+        assertThat(endAfterStart()).isEqualTo(3);
+    }
+
+    @Test
+    void commitsAndDeletionsGoOnWhenTheDiskHasNoRoomForTheJournal() throws IOException {
+        node.directory().space().reserve(Long.MAX_VALUE);
+        disk.faults().limitBytes(JournaledNode.DATA, 1 << 20);
+        node.directory().space().look(0);
+        long before = node.writer().counts().journalBytes();
+        append(log, 100);
+        assertThat(log.log.durableOffset()).isEqualTo(3);
+
+        log.log.retire();
+        Objects.requireNonNull(node.store.delete(JournaledNode.partition(0), 0)).remove();
+        assertThat(disk.exists(SEGMENT)).isFalse();
+        assertThat(node.writer().counts().journalBytes()).isEqualTo(before);
+    }
+
+    @Test
+    void writersWaitWhileTheMemoryIsFullOfUnwrittenRecords() {
+        node.shard.run(() -> IntStream.range(0, 11).forEach(_ -> log.append(100_000)));
+        assertThat(node.writer().bytesPerMs()).isZero();
+        scheduler.runForMs(0, 10_000);
+        assertThat(node.writer().bytesPerMs()).isInfinite();
+    }
+
+    @Test
+    void aShardMayNotWaitForTheDisk() {
+        for (IoAction each : List.<IoAction>of(() -> node.tails.syncDirectory(JournaledNode.DATA),
+                () -> node.tails.open(META, Disk.Mode.APPEND),
+                () -> node.tails.open(SEGMENT, Disk.Mode.APPEND).force(),
+                () -> node.tails.open(SEGMENT, Disk.Mode.APPEND).truncate(0),
+                () -> node.tails.delete(SEGMENT)))
+            node.shard.run(() -> assertThatThrownBy(each::run).hasMessageContaining("a shard would wait"));
+    }
+
+    // ---- torn or damaged
+
+    @Test
+    void aDamagedFrameBeforeAnIntactOneIsReportedForEachLogThatHasUsedTheJournal() throws IOException {
+        open(1);
+        node.open(2, () -> {});
+        appendJournaled(3);
+        losePower();
+        disk.flipBit(JOURNAL, 8L * (FIRST_FRAME_AT + 30));
+        node = newNode();
+        assertThat(node.store.lostLogs()).containsOnly(JournaledNode.partition(0),
+                JournaledNode.partition(1));
+        assertThat(disk.exists(JOURNAL.resolveSibling(".tidemark_journal.damaged"))).isTrue();
+
+        losePower();
+        assertThat(newNode().store.lostLogs()).hasSize(2);
+    }
+
+    @Test
+    void aBadLastFrameCountsAsTorn() throws IOException {
+        appendJournaled(3);
+        long lastAt = FIRST_FRAME_AT + node.writer().counts().journalBytes() - BLOCK;
+        losePower();
+        disk.flipBit(JOURNAL, 8 * (lastAt + 30));
+        assertThat(endAfterStart()).isEqualTo(4);
+        assertThat(node.store.lostLogs()).isEmpty();
+    }
+
+    @Test
+    void aBadLastFrameIsALossIfTheCheckpointsShowThatItWasAcknowledged() throws IOException {
+        appendJournaled(3);
+        long lastAt = FIRST_FRAME_AT + node.writer().counts().journalBytes() - BLOCK;
+        log.log.advanceHighWatermark(5);
+        node.store.checkpoint();
+        losePower();
+        disk.flipBit(JOURNAL, 8 * (lastAt + 30));
+        assertThat(newNode().store.lostLogs()).containsOnly(JournaledNode.partition(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, BLOCK})
+    void oneDamagedCopyOfTheHeaderLosesNothing(int position) throws IOException {
+        appendJournaled(3);
+        losePower();
+        disk.flipBit(JOURNAL, 8L * (position + 10));
+        assertThat(endAfterStart()).isEqualTo(5);
+        assertThat(node.store.lostLogs()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 0, FIRST_FRAME_AT + BLOCK})
+    void aJournalThatIsMissingOrTruncatedIsALoss(int size) throws IOException {
+        appendJournaled(3);
+        losePower();
+        if (size < 0)
+            disk.delete(JOURNAL);
+        else
+            disk.truncateExternally(JOURNAL, size);
+        assertThat(newNode().store.lostLogs()).containsOnly(JournaledNode.partition(0));
+    }
+
+    @Test
+    void aFailedSyncOfASegmentKeepsTheJournalAndIsNeverRepeated() {
+        appendJournaled(3);
+        disk.faults().failNext(DiskOperation.FORCE, SEGMENT);
+        JournaledNode.OpenLog busy = open(1);
+        for (int i = 0; i < 200 && !busy.log.isOffline(); i++)
+            append(busy, 100);
+        assertThat(node.directory().failure()).isNotNull();
+        long operations = disk.operationCount();
+        scheduler.runUntilIdle(10_000);
+        assertThat(disk.operationCount()).isEqualTo(operations);
+
+        node.store.closeCleanly(1);
+        losePower();
+        assertThat(endAfterStart()).isEqualTo(5);
+    }
+
+    // ---- other programs
+
+    @Test
+    void theVersionOfTheDirectoryIsUnknownToEarlierReleasesUntilACleanStop() throws Exception {
+        appendJournaled(1);
+        assertThat(version()).isEqualTo("version=1-with-journal");
+        Objects.requireNonNull(MetaProperties.read(disk, JournaledNode.DATA)).withDirectoryId(new Uuid(5, 5))
+                .write(disk, JournaledNode.DATA);
+        assertThat(version()).isEqualTo("version=1-with-journal");
+
+        node.store.closeCleanly(1);
+        losePower();
+        assertThat(version()).isEqualTo("version=1");
+        disk.delete(JOURNAL);
+        assertThat(endAfterStart()).isEqualTo(3);
+        assertThat(node.store.lostLogs()).isEmpty();
+    }
+
+    @Test
+    void nothingIsReplayedOnceTheMarkWasRemovedByHand() throws Exception {
+        appendJournaled(3);
+        losePower();
+        AtomicFile meta = new AtomicFile(disk, META);
+        meta.write(Objects.requireNonNull(meta.readText(1_000)).replace("-with-journal", ""));
+        assertThat(endAfterStart()).isEqualTo(2);
+        assertThat(node.store.lostLogs()).containsOnly(JournaledNode.partition(0));
+    }
+
+    @Test
+    void offlineToolsSeeJournaledRecordsAndChangeNothing() throws IOException {
+        appendJournaled(3);
+        losePower();
+        long operations = disk.operationCount();
+        Disk view = LogTree.of(disk, JournaledNode.DATA).partitions().getFirst().disk();
+        ByteBuffer seen = contentOf(view);
+        assertThat(seen.remaining()).isGreaterThan((int) disk.size(SEGMENT));
+        assertThat(disk.operationCount()).isEqualTo(operations);
+
+        assertThat(endAfterStart()).isEqualTo(5);
+        assertThat(contentOf(disk)).isEqualTo(seen);
+    }
+
+    /** Reads in pieces that end within entries. */
+    private static ByteBuffer contentOf(Disk from) throws IOException {
+        ByteBuffer content = ByteBuffer.allocate((int) from.size(SEGMENT));
+        try (DiskFile file = from.open(SEGMENT, Disk.Mode.READ)) {
+            for (int at = 0; at < content.capacity(); at += 77)
+                file.read(content.limit(Math.min(at + 77, content.capacity())), at);
+        }
+        return content.flip();
+    }
+}

@@ -7,6 +7,7 @@ import io.tidemark.testing.cluster.Removal;
 import io.tidemark.testing.cluster.cloud.CloudMachines;
 import io.tidemark.testing.cluster.cloud.CloudProfile;
 import io.tidemark.testing.cluster.cloud.ProfileCheck;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +24,8 @@ public final class CloudPart implements Part {
     /** The images take only the space that is written. */
     private static final int VOLUME_GIB = 256;
 
-    private interface MachineUse {
+    /** What is measured on machines. */
+    public interface MachineUse {
         void run(CloudMachines machines, Path home) throws Exception;
     }
 
@@ -69,7 +71,8 @@ public final class CloudPart implements Part {
      */
     public static String checkProfile(Path directory) throws Exception {
         StringBuilder measured = new StringBuilder();
-        withMachines(directory, 1, (machines, _) -> measured.append(new ProfileCheck(machines).run()));
+        withMachines(directory, CloudProfile.chosen(), 1,
+                (machines, _) -> measured.append(new ProfileCheck(machines).run()));
         return measured.toString();
     }
 
@@ -91,7 +94,7 @@ public final class CloudPart implements Part {
     }
 
     private void measure(boolean isKafka, Path directory, Figures figures) throws Exception {
-        withMachines(directory, volumesPerNode, (machines, home) -> {
+        withMachines(directory, CloudProfile.chosen(), volumesPerNode, (machines, home) -> {
             try (CloudCluster cluster = new CloudCluster(machines, volumesPerNode, home, isKafka)) {
                 for (CloudCase each : cases)
                     new CloudTrial(each, cluster, isKafka ? "_kafka" : "", figures).run();
@@ -99,13 +102,15 @@ public final class CloudPart implements Part {
         });
     }
 
-    private static void withMachines(Path directory, int volumesPerNode, MachineUse use) throws Exception {
+    /** Creates three machines below a directory, and removes them after their use. */
+    public static void withMachines(Path directory, CloudProfile profile, int volumesPerNode, MachineUse use)
+            throws Exception {
         Path home = Files.createTempDirectory(directory, "cloud-");
         try (Removal removal = Removal.start()) {
             removal.add(List.of("rm -rf '" + home + "'"));
             Namespaces namespaces = Namespaces.make(CloudCluster.NODES);
             removal.add(namespaces.removal());
-            use.run(CloudMachines.create(CloudProfile.chosen(),
+            use.run(CloudMachines.create(profile,
                     new CloudMachines.Sizes(CloudCluster.NODES, volumesPerNode, VOLUME_GIB),
                     namespaces, home, removal), home);
         }

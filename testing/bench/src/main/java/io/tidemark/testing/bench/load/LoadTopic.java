@@ -155,6 +155,12 @@ public final class LoadTopic implements AutoCloseable {
         return consume(consumers, new long[partitions]);
     }
 
+    /** As {@link #produce}, while one consumer reads from these offsets on. */
+    public LoadReport produceBesideConsumer(ProduceLoad load, long[] startOffsets) throws Exception {
+        return LoadLoop.run(cluster, security, producers(load),
+                List.copyOf(consumers(1, each -> startOffsets[each])));
+    }
+
     /** The same from earlier {@link #endOffsets} on. */
     public LoadReport consume(int consumers, long[] startOffsets) throws IOException {
         return LoadLoop.run(cluster, security, consumers(consumers, each -> startOffsets[each]), List.of());

@@ -68,7 +68,7 @@ public final class CloudMachines implements NodeHosts {
                     home);
             machines.limit(removal);
             machines.delaySyncs();
-            for (int node = 1; node <= sizes.nodes(); node++)
+            for (int node = 1; node <= sizes.nodes() && profile.roundTripMs() > 0; node++)
                 machines.delayPacketsTo(node);
             return machines;
         } catch (IOException e) {

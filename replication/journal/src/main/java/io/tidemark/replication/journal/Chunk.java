@@ -13,11 +13,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Chunk {
     /** What its objects take of the heap, which counts towards the budget too. */
     private static final int OVERHEAD_BYTES = 384;
+    static final int MAX_BYTES = 128 << 10;
+
     private static final int SEALED = Integer.MIN_VALUE;
 
     private final long position;
     private final ByteBuf memory;
     private final ByteBuffer bytes;
+    private final TailMemory owner;
     private final Map<Long, Chunk> index;
     /** The length, and {@link #SEALED}. */
     private final AtomicInteger state = new AtomicInteger();
@@ -26,10 +29,11 @@ final class Chunk {
     private final AtomicBoolean isEvicted = new AtomicBoolean();
 
     /** @param index the chunks of its file, which it leaves when it is evicted */
-    Chunk(long position, ByteBuf memory, Map<Long, Chunk> index) {
+    Chunk(long position, int capacity, TailMemory owner, Map<Long, Chunk> index) {
         this.position = position;
-        this.memory = memory;
-        this.bytes = memory.nioBuffer(0, memory.capacity());
+        this.owner = owner;
+        this.memory = owner.allocate(capacity);
+        this.bytes = memory.nioBuffer(0, capacity);
         this.index = index;
     }
 
@@ -100,7 +104,7 @@ final class Chunk {
 
     void release() {
         if (users.decrementAndGet() == 0)
-            memory.release();
+            owner.free(memory);
     }
 
     /** Frees its memory once no thread uses it; returns false if it was evicted before. */

@@ -333,6 +333,7 @@ public final class DirectoryWriter implements DirectoryWrites {
         failure.compareAndSet(null, new ClosedChannelException());
         logs.values().forEach(LogTail::discard);
         logs.clear();
+        memory.releaseSpare();
         journal.close();
     }
 

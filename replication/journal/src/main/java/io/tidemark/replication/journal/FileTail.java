@@ -29,7 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 final class FileTail {
     private static final int MIN_CHUNK_BYTES = 512;
-    private static final int MAX_CHUNK_BYTES = 128 << 10;
     /** Adds a user, and changes the upper half so that {@link #tryEnd} notices one that has come and gone. */
     private static final long RETAINED = (1L << Integer.SIZE) + 1;
     private static final long ENDED = -1;
@@ -94,8 +93,8 @@ final class FileTail {
     /** Chunks grow with the traffic, so that thousands of quiet logs take little memory. */
     private int appendChunk(ByteBuffer source, int lastLength) {
         int wanted = Math.clamp(Math.max(source.remaining(), 2L * lastLength), MIN_CHUNK_BYTES,
-                MAX_CHUNK_BYTES);
-        Chunk chunk = new Chunk(size, memory.allocate(Integer.highestOneBit(2 * wanted - 1)), chunks);
+                Chunk.MAX_BYTES);
+        Chunk chunk = new Chunk(size, Integer.highestOneBit(2 * wanted - 1), memory, chunks);
         int count = chunk.append(source);
         chunks.put(chunk.position(), chunk);
         last = chunk;

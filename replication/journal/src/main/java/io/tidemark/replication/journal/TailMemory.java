@@ -9,6 +9,8 @@ import java.nio.ByteBuffer;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The memory of all tails of a directory. A chunk is <i>pinned</i> until its bytes are written, and then <i>cached</i> for
@@ -26,6 +28,8 @@ final class TailMemory {
     private final AtomicLong pinnedBytes = new AtomicLong();
     private final AtomicLong cachedBytes = new AtomicLong();
     private final Queue<CachedChunk> cache = new ConcurrentLinkedQueue<>();
+    /** Under load each chunk replaces the oldest. Through Netty's pool, that would leave gaps for requests to search. */
+    private final AtomicReference<@Nullable ByteBuf> spare = new AtomicReference<>();
 
     TailMemory(TailLimits limits, Clock clock) {
         this.limits = limits;
@@ -44,9 +48,24 @@ final class TailMemory {
         long pinned = pinnedBytes.addAndGet(Chunk.costOf(capacity));
         while (pinned + cachedBytes.get() > limits.memoryBytes() && !cache.isEmpty())
             evictOldest();
+        ByteBuf reused = capacity == Chunk.MAX_BYTES ? spare.getAndSet(null) : null;
+        if (reused != null)
+            return reused;
         return limits.isPooled() && pinned <= limits.memoryBytes() && DirectMemory.hasRoomFor(capacity)
                 ? ByteBufAllocator.DEFAULT.directBuffer(capacity, capacity)
                 : Unpooled.buffer(capacity, capacity);
+    }
+
+    /** Called when no thread uses the memory of an evicted chunk any more. */
+    void free(ByteBuf memory) {
+        if (memory.capacity() != Chunk.MAX_BYTES || !memory.isDirect() || !spare.compareAndSet(null, memory))
+            memory.release();
+    }
+
+    void releaseSpare() {
+        ByteBuf unused = spare.getAndSet(null);
+        if (unused != null)
+            unused.release();
     }
 
     /** Returns a buffer outside the budget that direct I/O can write without a copy. */
@@ -75,6 +94,7 @@ final class TailMemory {
         long nowMs = clock.monotonicMs();
         for (CachedChunk next = cache.peek(); next != null && next.expiresMs <= nowMs; next = cache.peek())
             evictOldest();
+        releaseSpare();
         return !cache.isEmpty();
     }
 

@@ -39,7 +39,6 @@ final class ReplicaLifecycle {
     /** What to run when a partition's slot is removed. */
     private final Map<TopicPartition, Runnable> onRelease = new HashMap<>();
     private final Map<String, LeadershipListener> watches = new HashMap<>();
-    private final LogWaiters waiters;
     private @Nullable LeadershipListener ofSchedules;
 
     /** Counts the logs that are still in use after {@link #stop}; null before. */
@@ -50,7 +49,6 @@ final class ReplicaLifecycle {
         this.context = context;
         this.storage = storage;
         this.periodic = periodic;
-        this.waiters = new LogWaiters(shard, context.clock(), this::isAboutToLead);
     }
 
     /** As {@link ShardReplicas#addLeadershipListener}. */
@@ -232,14 +230,9 @@ final class ReplicaLifecycle {
         open.throttle(newest.throttled());
         open.assign(newest.registration());
         storage.resumeMove(open);
-        waiters.release(partition);
     }
 
-    LogWaiters waiters() {
-        return waiters;
-    }
-
-    private boolean isAboutToLead(TopicIdPartition partition) {
+    boolean isAboutToLead(TopicIdPartition partition) {
         AssignedPartition next = switch (slots.get(partition.topicPartition())) {
             case ReplicaSlot.Opening opening when !opening.unassigned().contains(partition) ->
                 opening.newest();

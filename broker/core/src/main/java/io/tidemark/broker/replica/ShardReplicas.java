@@ -96,16 +96,10 @@ public final class ShardReplicas {
         };
     }
 
-    /**
-     * Lets a write wait if this broker is to lead the partition, and is still opening its log. The write runs when the log is
-     * open, when there is no more reason to wait, or at its deadline.
-     *
-     * @param deadlineMs in milliseconds of the monotonic clock
-     * @return false if there is nothing to wait for
-     */
-    public boolean awaitLog(TopicIdPartition wanted, long deadlineMs, Runnable write) {
+    /** Returns whether this broker is to lead a partition, and is still opening its log. */
+    public boolean isAboutToLead(TopicIdPartition wanted) {
         shard.requireOwner(this);
-        return lifecycle.waiters().add(wanted, deadlineMs, write);
+        return lifecycle.isAboutToLead(wanted);
     }
 
     /** Returns the counts of what goes through the partitions. */

@@ -27,7 +27,6 @@ import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -196,13 +195,11 @@ class ShardReplicasTest {
         passMs(1_000);
         shard.run(() -> replicas.lifecycle().unassign(EARLIER));
         assign(LATER);
-        List<PartitionLookup> found = new ArrayList<>();
-        assertThat(shard.call(() -> replicas.awaitLog(EARLIER, Long.MAX_VALUE, () -> {}))).isFalse();
-        assertThat(shard
-                .call(() -> replicas.awaitLog(LATER, Long.MAX_VALUE, () -> found.add(replicas.find(LATER)))))
-                .isTrue();
+        assertThat(shard.call(() -> replicas.isAboutToLead(EARLIER))).isFalse();
+        assertThat(shard.call(() -> replicas.isAboutToLead(LATER))).isTrue();
         passMs(1_000);
-        assertThat(found).singleElement().isInstanceOf(Hosted.class);
+        assertThat(shard.call(() -> replicas.isAboutToLead(LATER))).isFalse();
+        assertThat(shard.call(() -> replicas.find(LATER))).isInstanceOf(Hosted.class);
     }
 
     @Test

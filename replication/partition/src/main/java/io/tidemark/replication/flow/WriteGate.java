@@ -42,8 +42,8 @@ public final class WriteGate {
         window = new ReplicationWindow(shared, replica::isAwaitingTransfers);
     }
 
-    /** Lets a write proceed, now or later. */
-    public void admit(IncomingWrite write) {
+    /** Returns whether a write may be appended now. Otherwise it is held, and later proceeds or is dropped. */
+    public boolean admit(IncomingWrite write) {
         if (write.heldMs() > 0) {
             held.countEarlierWait(write, shared.nowMs());
             shared.markSaturated();
@@ -52,14 +52,15 @@ public final class WriteGate {
         boolean isNext = held.isEmpty()
                 || (!write.awaitsReplication() && !held.hasWriteOf(write.connection()));
         if (cause == null && isNext) {
-            pass(write);
-            return;
+            charge(write);
+            return true;
         }
         if (cause != null && held.isEmpty())
             held.setCause(cause, shared.nowMs());
         held.add(write, shared.nowMs());
         shared.markSaturated();
         releaseIn(0);
+        return false;
     }
 
     /**
@@ -81,7 +82,7 @@ public final class WriteGate {
         return isPaced ? WaitCause.CATCH_UP : WaitCause.REPLICATION;
     }
 
-    private void pass(IncomingWrite write) {
+    private void charge(IncomingWrite write) {
         int bytes = write.bytes();
         replica.chargeDisk(write.connection(), bytes);
         if (write.awaitsReplication()) {
@@ -92,7 +93,6 @@ public final class WriteGate {
             hasUnreplicatedAcks = true;
             window.bypass(bytes);
         }
-        write.proceed();
     }
 
     public boolean isHolding() {
@@ -238,10 +238,12 @@ public final class WriteGate {
     private int release(IncomingWrite write) {
         int bytes = write.bytes();
         held.remove(write, shared.nowMs());
-        if (isOver(write))
+        if (isOver(write)) {
             write.drop();
-        else
-            pass(write);
+        } else {
+            charge(write);
+            write.proceed();
+        }
         return bytes;
     }
 }

@@ -190,6 +190,12 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
 
     private void beginLeading(PartitionRegistration next, LeaderTier.@Nullable RemoteState tier) {
         enterEpoch("leader", next);
+        if (next.isReadOnly())
+            local.log().removeEmptyEpochs();
+        else
+            local.log().beginEpoch(next.leaderEpoch());
+        if (next.isPromoted())
+            MirrorTransitions.takeOver(local, next.leaderEpoch(), context.clock().wallMs());
         Leader leader = new Leader(context, local, traffic, trimming, pending, next, this::applyRetention);
         if (tier != null)
             leader.tiering().continueFrom(tier);
@@ -251,10 +257,11 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
 
     // ---- writing
 
-    void admit(IncomingWrite write) {
-        pending.gate().admit(write);
+    boolean admit(IncomingWrite write) {
+        boolean hasPassed = pending.gate().admit(write);
         if (pending.gate().isHolding() && role instanceof Leader leader)
             leader.watchHeldWrites();
+        return hasPassed;
     }
 
     @Override

@@ -1,11 +1,8 @@
 package io.tidemark.replication.partition;
 
-import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.flow.WriteGate;
 import io.tidemark.replication.isr.IsrTracker;
-import io.tidemark.replication.metadata.Mirroring;
 import io.tidemark.replication.metadata.PartitionRegistration;
-import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.replica.LogTrimming;
 import io.tidemark.replication.request.DeleteListener;
@@ -14,12 +11,9 @@ import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.FollowerView;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.ProduceRequest;
-import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.replication.throttle.ReplicaThrottle;
-import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A replica that leads in one leader epoch. {@link LeaderAppends} takes its batches, and {@link IsrTracker} follows
@@ -36,7 +30,6 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     private final ReplicaContext context;
     private final LocalReplica local;
     private final ReplicaThrottle throttle;
-    private final LogTrimming trimming;
     private final PendingFetches fetches;
     private final PendingProduces produces;
     private final LeaderDeletes deletes;
@@ -46,6 +39,8 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     private final FollowerReads followerReads;
     private final OwnSyncTime ownSync;
     private final LeaderTiering tiering;
+    private final MirrorEpoch mirror;
+    private final List<LeaderFeature> features;
     private final LeaderTimer timer;
     private final LeaderAppends appends;
     /** Whether it is ending. A writer that gets its response meanwhile may append again at once. */
@@ -53,9 +48,6 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     /** The highest high watermark that it has set. Invariant: the log's is never lower while it leads. */
     private long committedOffset;
-
-    /** Whether its mirror has asked the controllers for a change that ends this epoch. */
-    private boolean isAwaitingNextEpoch;
 
     /**
      * @param pending may hold requests that wait since an earlier epoch in which this broker led
@@ -66,21 +58,16 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         this.context = context;
         this.local = local;
         this.throttle = traffic.throttle();
-        this.trimming = trimming;
         this.fetches = pending.fetches();
         this.produces = pending.produces();
         this.gate = pending.gate();
-        if (registration.isReadOnly())
-            local.log().removeEmptyEpochs();
-        else
-            local.log().beginEpoch(registration.leaderEpoch());
-        if (registration.isPromoted())
-            MirrorTransitions.takeOver(local, registration.leaderEpoch(), context.clock().wallMs());
         this.epochStartOffset = local.log().logEndOffset();
         this.isr = new IsrTracker(context.isr(), local, registration, epochStartOffset, this);
         this.followerReads = new FollowerReads(local, isr, fetches);
         this.ownSync = new OwnSyncTime(local);
         this.tiering = new LeaderTiering(context.tier(), local, registration, fetches::wake, retention);
+        this.mirror = new MirrorEpoch(local, trimming, isr::registration);
+        this.features = List.of(tiering, mirror);
         this.timer = new LeaderTimer(context, this::onTimer);
         this.appends = new LeaderAppends(context, local, traffic, isr, tiering, pending, timer);
         this.deletes = new LeaderDeletes(context, local, trimming, isr, tiering, pending.deletes(), timer);
@@ -99,7 +86,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         // Written before the proposal is dropped: replicas that it may have added to the ISR still count here.
         if (!local.log().isOffline())
             endTurn();
-        tiering.end();
+        features.forEach(LeaderFeature::end);
         isr.end();
         timer.cancel();
         appends.refuseUnwritten();
@@ -119,6 +106,14 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         return tiering;
     }
 
+    MirrorEpoch mirror() {
+        return mirror;
+    }
+
+    LeaderAppends appends() {
+        return appends;
+    }
+
     List<FollowerView> followers() {
         return isr.followers();
     }
@@ -134,12 +129,8 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     /** Returns whether it commits, and waits for nothing but the fetches of its followers. */
     boolean isSteady() {
-        return isCommitting() && isr.isSettled() && deletes.isIdle() && tiering.isIdle()
-                && !isAwaitingNextEpoch;
-    }
-
-    void awaitNextEpoch() {
-        isAwaitingNextEpoch = true;
+        return isCommitting() && isr.isSettled() && deletes.isIdle()
+                && features.stream().allMatch(LeaderFeature::isIdle);
     }
 
     boolean isAwaitingTransfers() {
@@ -155,24 +146,6 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         return local.log().highWatermark() >= epochStartOffset;
     }
 
-    /**
-     * Returns the end of an epoch that is later than all in the log of a read-only leader, otherwise null. Such a
-     * leader has no entry for its own epoch, which ends all earlier ones in another leader's log.
-     */
-    @Nullable
-    EpochEndOffset endOfUncopiedEpoch(int epoch) {
-        if (!registration().isReadOnly() || epoch <= local.log().latestEpoch())
-            return null;
-        int latest = local.log().latestEpoch();
-        return new EpochEndOffset(latest < 0 ? epoch : latest, local.log().logEndOffset());
-    }
-
-    /** Returns the end of the greatest epoch that is not above this one. */
-    EpochEndOffset endOffsetForEpoch(int epoch) {
-        EpochEndOffset uncopied = endOfUncopiedEpoch(epoch);
-        return uncopied != null ? uncopied : tiering.endOffsetForEpoch(epoch);
-    }
-
     // ---- metadata
 
     /** Applies a later partition epoch of the same leader epoch. */
@@ -184,7 +157,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     /** Called when {@code min.insync.replicas}, {@code flush.messages} or the use of remote storage may have changed. */
     void reconfigured() {
-        tiering.configured(epochStartOffset);
+        features.forEach(LeaderFeature::reconfigured);
         local.flushIfDue();
         checkPending();
     }
@@ -227,22 +200,6 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             appends.refuse(request, error);
     }
 
-    /** As {@link LeaderAppends#appendCopied}. */
-    AppendOutcome appendCopied(ByteBuffer batches) {
-        return appends.appendCopied(batches);
-    }
-
-    /** As {@link LeaderAppends#precheck}. */
-    @Nullable
-    ProduceResult precheck(ByteBuffer records) {
-        return appends.precheck(records);
-    }
-
-    /** Records a client's batch that another component has refused, and that will be retried. */
-    void recordRefused(ByteBuffer records) {
-        appends.recordRefused(records);
-    }
-
     /** Writes the batches of the turn, and wakes the fetches that wait for them. */
     void endTurn() {
         appends.write();
@@ -271,21 +228,12 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             return false;
         long highWatermark = local.log().highWatermark();
         committedOffset = highWatermark;
-        trimCopyBelow(highWatermark);
+        for (LeaderFeature each : features)
+            each.committed(highWatermark);
         gate.replicated(highWatermark - before, local.log().logEndOffset() - highWatermark);
         produces.complete(highWatermark);
         fetches.wake();
         return true;
-    }
-
-    /** A copy's first batch may contain records that its source has deleted. They go before a consumer can read them. */
-    private void trimCopyBelow(long highWatermark) {
-        Mirroring mirroring = registration().mirroring();
-        if (mirroring == null || !mirroring.isReadOnly())
-            return;
-        long start = Math.min(mirroring.bounds().getLogStartOffset(), highWatermark);
-        if (start > local.log().logStartOffset())
-            trimBelow(start);
     }
 
     // ---- reading
@@ -298,7 +246,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
      */
     FetchedPartition fetch(PartitionFetch fetch, boolean atLeastOneBatch, boolean isNew) {
         return switch (fetch.reader()) {
-            case FetchReader.Consumer consumer -> tiering.complete(fetch(fetch, consumer, atLeastOneBatch));
+            case FetchReader.Consumer consumer -> fetch(fetch, consumer, atLeastOneBatch);
             case FetchReader.Repair _ -> PartitionReads.read(local, fetch, atLeastOneBatch);
             case FetchReader.Follower follower -> throttled(follower, isNew
                     ? fetch(fetch, follower, atLeastOneBatch)
@@ -309,8 +257,6 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     /** Reads for a consumer, or redirects it to a follower in its rack. */
     private FetchedPartition fetch(PartitionFetch fetch, FetchReader.Consumer reader,
             boolean atLeastOneBatch) {
-        if (tiering.isRemote(fetch))
-            return tiering.fetch(fetch, reader.readCommitted(), atLeastOneBatch);
         int preferred = isr.selectReadReplica(reader.location(), fetch.fetchOffset());
         return preferred == FetchedPartition.NO_REPLICA
                 ? PartitionReads.read(local, fetch, atLeastOneBatch)
@@ -406,11 +352,6 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     /** As {@link LeaderDeletes#delete}. */
     Errors delete(long offset, int timeoutMs, DeleteListener listener) {
         return deletes.delete(offset, timeoutMs, listener);
-    }
-
-    /** Deletes the records below an offset, which must be committed, without waiting for the followers. */
-    void trimBelow(long offset) {
-        trimming.deleteBelow(offset);
     }
 
     // ---- timed checks

@@ -49,7 +49,7 @@ public final class LeaderMirroring {
 
     /** Keeps the replica on its shard for the rest of this epoch, so that no other copy begins in it. */
     public void awaitNextEpoch() {
-        leader.awaitNextEpoch();
+        leader.mirror().awaitNextEpoch();
     }
 
     public int leaderEpoch() {
@@ -86,7 +86,7 @@ public final class LeaderMirroring {
      */
     public @Nullable String append(ByteBuffer batches) {
         return role.<@Nullable String>serve(_ -> {
-            if (leader.appendCopied(batches) instanceof AppendOutcome.Refused refused)
+            if (leader.appends().appendCopied(batches) instanceof AppendOutcome.Refused refused)
                 return refused.message();
             role.joinTurn();
             return null;
@@ -95,9 +95,7 @@ public final class LeaderMirroring {
 
     /** Deletes the records below an offset, as far as they are committed. */
     public void deleteBelow(long offset) {
-        long start = Math.min(offset, log().highWatermark());
-        if (start > log().logStartOffset())
-            role.guarded(() -> leader.trimBelow(start));
+        role.guarded(() -> leader.mirror().deleteBelow(offset));
     }
 
     /** Returns whether {@link #lastBatch} would wait for the disk; the batch is then loaded. */

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * delete the same segments as the leader. A broker that lacks the settings of the store behaves as if the store were away.
  * Owned by the shard.
  */
-public final class LeaderTiering {
+public final class LeaderTiering implements LeaderFeature {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderTiering.class);
     static final String NO_STORE = "the topic has remote.storage.enable, but this broker has no remote storage:"
             + " set remote.log.storage.system.enable and remote.log.storage.url, and restart it";
@@ -42,6 +42,7 @@ public final class LeaderTiering {
     private final Runnable retention;
     private final int brokerId;
     private final int leaderEpoch;
+    private final long epochStartOffset;
 
     /** One object, so that it waits once for a download that many readers need. */
     private final Runnable wakeReaders;
@@ -59,16 +60,14 @@ public final class LeaderTiering {
         this.local = local;
         this.brokerId = registration.leader();
         this.leaderEpoch = registration.leaderEpoch();
+        this.epochStartOffset = local.log().logEndOffset();
         this.wakeReaders = wakeReaders;
         this.retention = retention;
     }
 
-    /**
-     * Begins or ends the use of remote storage, as the topic's configuration requires.
-     *
-     * @param epochStartOffset the first offset of this leader epoch
-     */
-    void configured(long epochStartOffset) {
+    /** Begins or ends the use of remote storage, as the topic's configuration requires. */
+    @Override
+    public void reconfigured() {
         Tiering config = local.log().config().tiering();
         if (shared == null && config.isOn() && !lacksStore)
             LOG.error("{}: consumers of old records wait, and all segments stay on the disks: {}",
@@ -84,7 +83,8 @@ public final class LeaderTiering {
             tier.step();
     }
 
-    boolean isIdle() {
+    @Override
+    public boolean isIdle() {
         return (tier == null || tier.isIdle()) && damage() == null;
     }
 
@@ -92,7 +92,7 @@ public final class LeaderTiering {
         return tier == null ? null : tier.state();
     }
 
-    /** Continues the work of this leader epoch that another shard has begun. Called before {@link #configured}. */
+    /** Continues the work of this leader epoch that another shard has begun. Called before {@link #reconfigured}. */
     void continueFrom(LeaderTier.RemoteState state) {
         tier = new LeaderTier(Objects.requireNonNull(shared), local.id(), state, new Callbacks());
     }
@@ -103,7 +103,8 @@ public final class LeaderTiering {
         wakeReaders.run();
     }
 
-    void end() {
+    @Override
+    public void end() {
         if (tier != null)
             tier.end();
         tier = null;

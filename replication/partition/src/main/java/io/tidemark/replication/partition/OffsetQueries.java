@@ -31,9 +31,11 @@ final class OffsetQueries {
         Errors error = role.check(currentLeaderEpoch, true);
         if (error != Errors.NONE)
             return FoundEpochEnd.failed(error);
+        if (!(role instanceof Leader leader))
+            return new FoundEpochEnd(error, log.endOffsetForEpoch(leaderEpoch));
+        EpochEndOffset uncopied = leader.mirror().endOfUncopiedEpoch(leaderEpoch);
         return new FoundEpochEnd(error,
-                role instanceof Leader leader ? leader.endOffsetForEpoch(leaderEpoch)
-                        : log.endOffsetForEpoch(leaderEpoch));
+                uncopied != null ? uncopied : leader.tiering().endOffsetForEpoch(leaderEpoch));
     }
 
     /** Moves an epoch's end behind the gap that follows it, see {@link EpochGaps}. */

@@ -297,12 +297,12 @@ public final class Partition {
     // ---- writing
 
     /**
-     * Lets a client's write proceed to {@link #append} once the disk and the followers have room for it. Coordinators' records
-     * and transaction markers do not wait here.
+     * Returns whether the disk and the followers have room for a client's write. Otherwise it is held until they have.
+     * Coordinators' records and transaction markers do not wait here.
      */
-    public void admit(IncomingWrite write) {
+    public boolean admit(IncomingWrite write) {
         context.shard().requireOwner(this);
-        role.admit(write);
+        return role.admit(write);
     }
 
     /** Appends a batch together with the others of this turn, or refuses it. */
@@ -316,13 +316,13 @@ public final class Partition {
 
     /** Returns the refusal of a client's batch if this leader is read-only or has no memory for its producer. */
     public @Nullable ProduceResult precheck(ByteBuffer records) {
-        return role.get() instanceof Leader leader ? leader.precheck(records) : null;
+        return role.get() instanceof Leader leader ? leader.appends().precheck(records) : null;
     }
 
     /** Records a client's batch that was refused before it reached the partition and that will be retried. */
     public void recordRefused(ByteBuffer records) {
         if (role.get() instanceof Leader leader)
-            leader.recordRefused(records);
+            leader.appends().recordRefused(records);
     }
 
     /** The side of this replica that its fetcher uses while it follows. */

@@ -52,12 +52,23 @@ final class PartitionReads {
             return FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER);
         if (!(now instanceof Leader leader))
             return serveAsFollower(local, fetch, atLeastOneBatch);
-        EpochEndOffset end = leader.endOfUncopiedEpoch(fetch.lastFetchedEpoch());
+        EpochEndOffset end = leader.mirror().endOfUncopiedEpoch(fetch.lastFetchedEpoch());
         if (end == null)
-            return leader.fetch(fetch, atLeastOneBatch, isNew);
+            return serveAsLeader(leader, fetch, atLeastOneBatch, isNew);
         FetchedPartition divergence = checkLastFetched(local.log(), fetch, end);
         return divergence != null ? divergence
-                : leader.fetch(fetch.withoutLastFetchedEpoch(), atLeastOneBatch, isNew);
+                : serveAsLeader(leader, fetch.withoutLastFetchedEpoch(), atLeastOneBatch, isNew);
+    }
+
+    /** Only consumers see the part of the log that is in remote storage. */
+    private static FetchedPartition serveAsLeader(Leader leader, PartitionFetch fetch, boolean atLeastOneBatch,
+            boolean isNew) {
+        if (!(fetch.reader() instanceof FetchReader.Consumer consumer))
+            return leader.fetch(fetch, atLeastOneBatch, isNew);
+        LeaderTiering tiering = leader.tiering();
+        return tiering.complete(tiering.isRemote(fetch)
+                ? tiering.fetch(fetch, consumer.readCommitted(), atLeastOneBatch)
+                : leader.fetch(fetch, atLeastOneBatch, isNew));
     }
 
     /** A follower whose disk hangs gets no new records. Its readers would wait for them without asking the leader. */

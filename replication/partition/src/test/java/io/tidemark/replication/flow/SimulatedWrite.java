@@ -42,6 +42,12 @@ public record SimulatedWrite(Partition partition, ProduceRequest request, Boolea
                         "window.fits(write.bytes() << 13)"));
     }
 
+    /** Appends the batch, now or when the gate releases it. */
+    public void admit() {
+        if (partition.admit(this))
+            proceed();
+    }
+
     @Override
     public int bytes() {
         return request.records().remaining();

@@ -89,11 +89,11 @@ final class SimulatedProducer {
                     () -> answered(thisAttempt, result));
         });
         simulation.produces.add(check);
-        incarnation.partition.admit(new SimulatedWrite(incarnation.partition,
+        new SimulatedWrite(incarnation.partition,
                 new ProduceRequest(batch(), AppendOrigin.CLIENT, acks, 300 + random.nextInt(300),
                         ProduceRequest.ANY_EPOCH, check),
                 () -> !careless && attempt != thisAttempt)
-                .arrivedAt(simulation.scheduler.clock().monotonicMs()));
+                .arrivedAt(simulation.scheduler.clock().monotonicMs()).admit();
     }
 
     private ByteBuffer batch() {

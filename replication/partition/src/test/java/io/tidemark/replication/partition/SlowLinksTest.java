@@ -30,9 +30,8 @@ class SlowLinksTest {
 
     private void flood(int megabytes) {
         for (int i = 0; i < megabytes; i++)
-            it.run(() -> it.partition
-                    .admit(new SimulatedWrite(it.partition, request(ProduceRequest.ALL, 1_000_000),
-                            () -> false)));
+            it.run(new SimulatedWrite(it.partition, request(ProduceRequest.ALL, 1_000_000),
+                    () -> false)::admit);
     }
 
     private void sweep() {

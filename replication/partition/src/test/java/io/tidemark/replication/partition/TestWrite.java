@@ -27,7 +27,10 @@ final class TestWrite implements IncomingWrite {
     }
 
     TestWrite admit(OneReplica it) {
-        it.run(() -> partition.admit(this));
+        it.run(() -> {
+            if (partition.admit(this))
+                proceed();
+        });
         return this;
     }
 

@@ -11,68 +11,51 @@ import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.partition.Partition;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.TopicIdPartition;
 
 /**
  * Checks the records of a shard's batches, for topics without schema validation. The shard usually does that itself,
  * right before the append. While its {@link DecompressionLoad} is high, other threads read the costly batches as they
- * arrive, so that a single partition can use several cores. A partition's batches keep their order. Owned by the shard.
+ * arrive, so that a single partition can use several cores. Owned by the shard.
  */
 final class ParallelChecks {
-    private static final CompletableFuture<?> NOTHING_TO_READ = CompletableFuture.allOf();
-
-    private record TimedChecks(RecordChecks checks, int bytes, long nanos) {}
+    record TimedChecks(RecordChecks checks, int bytes, long nanos) {}
 
     private final SharedReading reading;
     private final Clock clock;
     private final DecompressionLoad load;
-    private final WaitingBatches<TopicIdPartition> waiting;
+    private final WaitingWrites waiting;
 
-    ParallelChecks(Shard shard, SpareThreads threads, Clock clock) {
+    ParallelChecks(Shard shard, SpareThreads threads, WaitingWrites waiting, Clock clock) {
         reading = new SharedReading(shard, threads);
+        this.waiting = waiting;
         this.clock = clock;
         load = new DecompressionLoad(clock);
-        waiting = new WaitingBatches<>(shard);
-    }
-
-    /** Returns whether a batch must pass {@link #readAhead}, if only to stay behind earlier ones. */
-    boolean needsReadAhead(Partition partition, PartitionAppend append) {
-        return shouldHandOver(partition, append)
-                || (!waiting.isEmpty() && waiting.contains(append.openTarget()));
-    }
-
-    private boolean shouldHandOver(Partition partition, PartitionAppend append) {
-        return load.isHigh() && DecompressionLoad.isCostly(append.openBatch()) && partition.isLeader()
-                && !ValidatedAppends.appliesTo(partition);
     }
 
     /**
-     * Has a costly batch read, and runs {@code next} on the shard when it is the batch's turn. None is refused, which
-     * would lose it with acks=0: the wait is short, and a connection with too many unwritten records is not read.
+     * The stage that has a costly batch read. None is refused, which would lose it with acks=0: the wait is short, and a
+     * connection with too many unwritten records is not read.
      */
-    void readAhead(Partition partition, PartitionAppend append, Runnable next) {
-        if (shouldHandOver(partition, append))
-            handOver(partition.log().config(), append, next);
-        else
-            waiting.add(append.openTarget(), NOTHING_TO_READ, next);
-    }
-
-    private void handOver(LogConfig config, PartitionAppend append, Runnable next) {
-        ByteBuffer batch = append.openBatch();
+    boolean readAhead(ClientWrite write) {
+        Partition partition = write.partition();
+        ByteBuffer batch = write.batch();
+        if (!load.isHigh() || !DecompressionLoad.isCostly(batch) || !partition.isLeader()
+                || ValidatedAppends.appliesTo(partition))
+            return true;
+        LogConfig config = partition.log().config();
         CompletableFuture<TimedChecks> result = reading.add(load.estimateNanos(batch.remaining()),
                 () -> read(batch, config));
-        waiting.add(append.openTarget(), result, () -> {
-            append.setEarlyChecks(count(result.resultNow()));
-            next.run();
-        });
+        write.setEarlyChecks(result);
+        return waiting.awaitResult(write, result);
     }
 
     /** Returns the batch that a leader must append now, or its refusal. */
-    BatchValidation check(LogConfig config, PartitionAppend append) {
-        RecordChecks early = append.takeEarlyChecks();
-        if (early != null && early.applyTo(config))
-            return early.finish();
-        ByteBuffer batch = append.openBatch();
+    BatchValidation check(ClientWrite write) {
+        LogConfig config = write.partition().log().config();
+        TimedChecks early = write.earlyChecks();
+        if (early != null && count(early).applyTo(config))
+            return early.checks().finish();
+        ByteBuffer batch = write.batch();
         return DecompressionLoad.isCostly(batch) ? count(read(batch, config)).finish()
                 : RecordChecks.check(batch, config, clock.wallMs());
     }

@@ -4,7 +4,6 @@ import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.produce.BatchFrame;
 import io.tidemark.broker.produce.BatchValidation;
-import io.tidemark.broker.produce.RecordChecks;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaDeparture;
 import io.tidemark.replication.request.ProduceListener;
@@ -40,8 +39,6 @@ final class PartitionAppend implements ProduceListener {
     private List<BatchValidation.InvalidRecord> badRecords = List.of();
     private @Nullable TopicTraffic traffic;
     private @Nullable ReplicaDeparture departure;
-    private ValidatedAppends.@Nullable BatchFindings findings;
-    private @Nullable RecordChecks earlyChecks;
     private @Nullable InDoubtWrites inDoubt;
     private boolean requiresAllAcks;
 
@@ -106,27 +103,6 @@ final class PartitionAppend implements ProduceListener {
     /** Returns whether the batch has no condition, or one that holds. */
     boolean isConditionMetBy(Partition partition) {
         return condition == null || condition.isMetBy(partition);
-    }
-
-    void inspected(ValidatedAppends.BatchFindings found) {
-        findings = found;
-    }
-
-    /** Returns null unless the batch has been through schema validation. */
-    ValidatedAppends.@Nullable BatchFindings findings() {
-        return findings;
-    }
-
-    void setEarlyChecks(RecordChecks checks) {
-        earlyChecks = checks;
-    }
-
-    /** Returns and forgets the checks that {@link ParallelChecks} has made ahead of the append, if any. */
-    @Nullable
-    RecordChecks takeEarlyChecks() {
-        RecordChecks checks = earlyChecks;
-        earlyChecks = null;
-        return checks;
     }
 
     /** Returns whether the batch is still to be appended. */

@@ -146,7 +146,7 @@ class ParallelChecksTest {
     void noBatchIsRefusedHoweverManyWaitBehindOneThatIsBeingRead() throws Exception {
         Runnable reading = handOver(T0);
         var small = Stream.generate(() -> part(0, TestRequests.records(T0)))
-                .limit(WaitingBatches.MAX_WAITING);
+                .limit(WaitingWrites.MAX_WAITING);
         client.send(broker.frame(ApiKeys.PRODUCE, BY_NAME_VERSION,
                 produce(1, to("t", id).setPartitionData(small.toList()))));
         writeToOtherPartition();
@@ -155,7 +155,7 @@ class ParallelChecksTest {
         receive();
         receive();
 
-        assertThat(broker.endOf("t", 0)).isEqualTo(1 + WaitingBatches.MAX_WAITING);
+        assertThat(broker.endOf("t", 0)).isEqualTo(1 + WaitingWrites.MAX_WAITING);
     }
 
     @Test

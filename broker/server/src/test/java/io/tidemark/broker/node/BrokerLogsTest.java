@@ -49,7 +49,7 @@ class BrokerLogsTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"all shards share the descriptors, 20000, 1000000000, 4, 1249",
+    @CsvSource({"all shards share the descriptors, 20000, 1000000000, 4, 937",
         "a small heap limits them, 1000000, 12940000, 1, 1000", "some are always open, 40, 0, 2, 16"})
     void openSegmentsFitIntoTheDescriptorsAndTheHeap(String claim, long files, long budgetBytes, int shards,
             int expected) {

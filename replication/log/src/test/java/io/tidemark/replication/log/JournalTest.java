@@ -10,6 +10,7 @@ import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.directory.MetaProperties;
 import io.tidemark.replication.inspect.LogTree;
 import io.tidemark.replication.journal.WriterCounts;
+import io.tidemark.replication.record.LogRead;
 import io.tidemark.sim.DiskOperation;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.SeededRandomness;
@@ -102,6 +103,16 @@ class JournalTest {
 
         scheduler.runForMs(1_000, 10_000);
         assertThat(disk.size(SEGMENT)).isEqualTo(size + batch.remaining());
+    }
+
+    @Test
+    void freshRecordsAreServedWhereThePageCacheCannotBeAsked() {
+        disk.pageCache().hide();
+        append(log, 100);
+        scheduler.runForMs(1_000, 10_000);
+        LogRead read = node.shard.call(() -> log.log.read(0, 3, BLOCK, true));
+        assertThat(read).isInstanceOfSatisfying(LogRead.Records.class,
+                found -> assertThat(found.region().isCachedFrom(0)).isTrue());
     }
 
     @Test

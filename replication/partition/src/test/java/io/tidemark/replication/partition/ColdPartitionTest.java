@@ -77,14 +77,6 @@ class ColdPartitionTest {
     }
 
     @Test
-    void freshRecordsAreServedWithoutAskingTheSystem() {
-        it.disk.pageCache().hide();
-        write(3);
-        assertThat(it.consumerFetches(0, false).bytes()).isPositive();
-        assertThat(it.loads).isEmpty();
-    }
-
-    @Test
     void cachedRecordsNeedNoLoad() {
         write(BATCHES);
         it.run(it.log::closeFiles);

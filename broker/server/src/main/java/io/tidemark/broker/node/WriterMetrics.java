@@ -3,6 +3,7 @@ package io.tidemark.broker.node;
 import io.tidemark.common.metrics.MetricFamily;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.journal.DirectoryWriter;
 import io.tidemark.replication.journal.WriterCounts;
@@ -30,6 +31,8 @@ record WriterMetrics(List<LogDirectory> directories) implements MetricSource {
                 DIRECTORY);
         MetricFamily journalRoom = page.gauge("tidemark_disk_journal_room_bytes",
                 "How many more bytes fit into the journal before a checkpoint must have ended.", DIRECTORY);
+        page.gauge("tidemark_disk_freeing_bytes", "Bytes of deleted files that are still being freed.")
+                .add(OsDisk.INSTANCE.freeingBytes());
         for (LogDirectory each : directories) {
             DirectoryWriter writer = each.writer();
             if (writer == null)

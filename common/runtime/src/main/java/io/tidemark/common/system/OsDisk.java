@@ -41,6 +41,7 @@ public final class OsDisk implements Disk {
     private final Set<Path> held = ConcurrentHashMap.newKeySet();
 
     private final OwnerOnlyPaths ownerOnly = new OwnerOnlyPaths();
+    private final GradualDeletion deletion = GradualDeletion.withThread();
 
     private OsDisk() {}
 
@@ -177,7 +178,12 @@ public final class OsDisk implements Disk {
 
     @Override
     public void delete(Path path) throws IOException {
-        Files.deleteIfExists(path);
+        deletion.delete(path);
+    }
+
+    /** Returns the bytes of deleted files that are still being freed. */
+    public long freeingBytes() {
+        return deletion.backlogBytes();
     }
 
     @Override

@@ -7,13 +7,15 @@ import io.tidemark.testing.bench.load.LoadReport;
 import io.tidemark.testing.bench.load.LoadTopic;
 import io.tidemark.testing.bench.load.ProduceLoad;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
- * Measures the load of {@code scripts/bench tail} on both builds: the best rate, and then the latency while both get the
- * same shares of the release's best rate.
+ * Measures the load of {@code scripts/bench tail} on both builds: the rates with few and many producers, and then the
+ * latency while both get the same shares of the release's rate with the fewest.
  *
  * @param configs of this build's topic, beside its retention
  */
@@ -21,8 +23,13 @@ public record BusyPartitionsPart(String name, Map<String, String> configs,
         List<Integer> percents) implements Part {
     private static final int PARTITIONS = Integer.getInteger("partitions", TwoBuilds.NODES);
     private static final int VALUE_BYTES = 1_024;
-    private static final ProduceLoad LOAD = ProduceLoad.batches(VALUE_BYTES, ProduceLoad.DEFAULT_BATCH_BYTES,
-            4);
+    /** Each has five requests in flight to every leader. Syncs take time, so they need more in flight for the same rate. */
+    private static final List<Integer> PRODUCERS = List.of(4, 16, 64);
+    private static final ProduceLoad LOAD = loadOf(PRODUCERS.getFirst());
+
+    private static ProduceLoad loadOf(int producers) {
+        return ProduceLoad.batches(VALUE_BYTES, ProduceLoad.DEFAULT_BATCH_BYTES, producers);
+    }
 
     @Override
     public void measure(Path directory, Figures figures) throws Exception {
@@ -30,12 +37,9 @@ public record BusyPartitionsPart(String name, Map<String, String> configs,
         own.putAll(configs);
         try (TwoBuilds builds = new TwoBuilds(directory)) {
             Pair<LoadTopic> topics = builds.start(PARTITIONS, own, TwoBuilds.SHORT_RETENTION);
-            builds.measure(topics, 1, each -> each.produce(LOAD.upToSeconds(TwoBuilds.WARM_UP_S)));
-            List<Pair<LoadReport>> best = builds.measure(topics, TwoBuilds.ROUNDS,
-                    each -> each.produce(LOAD.upToSeconds(TwoBuilds.TURN_S)));
-            figures.put(name + "_mb_per_s", TwoBuilds.RELEASE, best, each -> each.mbPerS(VALUE_BYTES));
-            figures.put(name + "_cpu_s_per_gb", TwoBuilds.RELEASE, best, each -> each.cpuSPerGb(VALUE_BYTES));
-            double requestsPerS = Figures.median(best,
+            for (int producers : PRODUCERS)
+                builds.measure(topics, 1, each -> each.produce(loadOf(producers).upToSeconds(TwoBuilds.WARM_UP_S)));
+            double requestsPerS = Figures.median(measureRates(builds, topics, figures).getFirst(),
                     each -> each.baseline().requests() / each.baseline().seconds());
             for (int percent : percents) {
                 ProduceLoad load = LOAD.atRequestsPerS(requestsPerS * percent / 100);
@@ -45,5 +49,28 @@ public record BusyPartitionsPart(String name, Map<String, String> configs,
                         each -> each.time(load.upToSeconds(TwoBuilds.TURN_S))));
             }
         }
+    }
+
+    /** Returns the rounds of each number of producers. The best rate of a build is the highest of their medians. */
+    private List<List<Pair<LoadReport>>> measureRates(TwoBuilds builds, Pair<LoadTopic> topics, Figures figures)
+            throws Exception {
+        List<List<Pair<LoadReport>>> all = new ArrayList<>();
+        for (int producers : PRODUCERS) {
+            List<Pair<LoadReport>> rounds = builds.measure(topics, TwoBuilds.ROUNDS,
+                    each -> each.produce(loadOf(producers).upToSeconds(TwoBuilds.TURN_S / 2.0)));
+            String key = name + "_" + producers + "_producers";
+            figures.put(key + "_mb_per_s", TwoBuilds.RELEASE, rounds, each -> each.mbPerS(VALUE_BYTES));
+            figures.put(key + "_cpu_s_per_gb", TwoBuilds.RELEASE, rounds, each -> each.cpuSPerGb(VALUE_BYTES));
+            all.add(rounds);
+        }
+        figures.put(name + "_mb_per_s", TwoBuilds.RELEASE,
+                List.of(new Pair<>(bestRate(all, Pair::subject), bestRate(all, Pair::baseline))), each -> each);
+        return all;
+    }
+
+    private static double bestRate(List<List<Pair<LoadReport>>> all, Function<Pair<LoadReport>, LoadReport> build) {
+        return all.stream()
+                .mapToDouble(rounds -> Figures.median(rounds, each -> build.apply(each).mbPerS(VALUE_BYTES)))
+                .max().orElseThrow();
     }
 }

@@ -86,7 +86,7 @@ final class FetchPipeline {
         return isSyncing() ? DEPTH_FOR_SYNCS : 1;
     }
 
-    private boolean isSyncing() {
+    boolean isSyncing() {
         return clock.monotonicMs() < syncsUntilMs;
     }
 

@@ -53,11 +53,12 @@ final class FetchSizer {
      * Returns the settings for a fetch that is sent now.
      *
      * @param memoryBytes the fetcher's part of the memory for growing fetches
+     * @param isSyncing whether the follower syncs. Records collect at the leader meanwhile, so it need not wait for more.
      */
-    FetchSettings next(long memoryBytes) {
+    FetchSettings next(long memoryBytes, boolean isSyncing) {
         FetchSettings next = lane == FetchLane.LIGHT ? settings.limitedTo(resize(Long.MAX_VALUE))
                 : settings.grownTo(resize(memoryBytes));
-        if (isThroughputHigh() && roundTrip.recentNanos() < DISTANT_NANOS)
+        if (!isSyncing && isThroughputHigh() && roundTrip.recentNanos() < DISTANT_NANOS)
             next = next.forHighThroughput();
         receivedBytes = 0;
         return next;

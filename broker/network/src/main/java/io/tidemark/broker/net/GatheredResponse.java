@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.tidemark.common.wire.OutgoingFrame;
 import io.tidemark.common.wire.SendPart;
+import io.tidemark.replication.record.LogRegion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -16,22 +17,27 @@ final class GatheredResponse {
     static final int MAX_BYTES = 256 << 10;
     /** The same for the mean of its file regions, each of which costs a call of sendfile. */
     static final int MAX_REGION_BYTES = 64 << 10;
+    /** The largest response that is copied if all its records are in the tails of their logs, where sendfile cannot reach. */
+    static final int MAX_BUFFERED_BYTES = 1 << 20;
 
     private GatheredResponse() {}
 
     /** Returns whether the response is small enough, and contains file regions that are all cached. */
     static boolean shouldCopy(OutgoingFrame frame) {
-        if (frame.parts().size() < 2 || frame.sizeInBytes() > MAX_BYTES)
+        if (frame.parts().size() < 2 || frame.sizeInBytes() > MAX_BUFFERED_BYTES)
             return false;
         long regions = 0;
+        boolean isBuffered = true;
         for (SendPart part : frame.parts()) {
             if (part instanceof SendPart.Records records) {
-                if (!((SegmentRegion) records.region()).region().isCachedFrom(0))
+                LogRegion region = ((SegmentRegion) records.region()).region();
+                isBuffered &= region.isBuffered();
+                if ((!isBuffered && frame.sizeInBytes() > MAX_BYTES) || !region.isCachedFrom(0))
                     return false;
                 regions++;
             }
         }
-        return frame.sizeInBytes() <= regions * MAX_REGION_BYTES;
+        return regions > 0 && (isBuffered || frame.sizeInBytes() <= regions * MAX_REGION_BYTES);
     }
 
     /**

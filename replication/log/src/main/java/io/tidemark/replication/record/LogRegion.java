@@ -57,6 +57,11 @@ public record LogRegion(SharedFile file, int position, int bytes, long endOffset
         return pages == null || pages.isCached((long) position + from, (long) position + from + count);
     }
 
+    /** Returns whether the whole region is in the tail of its log, which is in this process's memory. */
+    public boolean isBuffered() {
+        return file.file().bufferedFrom() <= position;
+    }
+
     /** Returns whether the region is cached from a position on; false after a failed load. */
     public boolean isCachedFrom(int from) {
         try {

@@ -4,14 +4,12 @@ import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.partition.Partition;
-import io.tidemark.replication.partition.ReplicaShard;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -29,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>An exception of a state machine costs the clients of this partition a retry and affects no other partition. Owned by
- * the partition's shard; unless it is loading, it migrates with the partition.
+ * the partition's shard.
  *
  * @param <M> the state machine
  * @param <S> the state in the log
@@ -56,11 +54,12 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
     private final CoordinatorKind<M, S, R> kind;
     private final TopicIdPartition id;
     private final int leaderEpoch;
-    private final ReplicaShard shard;
+    private final Partition partition;
+    private final Shard shard;
     private final Clock clock;
     private final Executor io;
     private final CoordinatorMemory<S>.Account memory;
-    private final Function<Shard, SlicePacer> pacers;
+    private final SlicePacer pacer;
     private final Map<Object, Shard.Timer> timers = new HashMap<>();
     private State state = new State.Refusing(Errors.COORDINATOR_LOAD_IN_PROGRESS);
     private boolean isEnded;
@@ -68,20 +67,17 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
     /** Whether a step is running whose effects have not been applied yet. */
     private boolean isStepping;
 
-    Coordinator(CoordinatorKind<M, S, R> kind, ReplicaShard shard, int leaderEpoch, Clock clock,
-            Executor io, CoordinatorMemory<S>.Account memory, Function<Shard, SlicePacer> pacers) {
+    Coordinator(CoordinatorKind<M, S, R> kind, Partition partition, int leaderEpoch, Clock clock,
+            Executor io, CoordinatorMemory<S>.Account memory, SlicePacer pacer) {
         this.kind = kind;
-        this.id = shard.replica().id();
+        this.id = partition.id();
         this.leaderEpoch = leaderEpoch;
-        this.shard = shard;
+        this.partition = partition;
+        this.shard = partition.shard();
         this.clock = clock;
         this.io = io;
         this.memory = memory;
-        this.pacers = pacers;
-    }
-
-    ReplicaShard shard() {
-        return shard;
+        this.pacer = pacer;
     }
 
     /** Adds its partition and leader epoch to its state. */
@@ -103,35 +99,25 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
         if (isEnded)
             return;
         long sinceMs = clock.monotonicMs();
-        Partition partition = shard.replica();
-        CoordinatorLoader<S, R> loader = new CoordinatorLoader<>(kind, partition, partition.shard(), io,
+        CoordinatorLoader<S, R> loader = new CoordinatorLoader<>(kind, partition, shard, io,
                 memory::count,
                 loaded -> {
                     LOG.debug("Loaded the coordinator of {} in {} ms", id, clock.monotonicMs() - sinceMs);
                     serve(loaded);
                 }, why -> {
                     LOG.error("Failed to load the coordinator of {}: {}", id, why);
-                    enter(new State.Refusing(Errors.COORDINATOR_NOT_AVAILABLE));
+                    state = new State.Refusing(Errors.COORDINATOR_NOT_AVAILABLE);
                     memory.clear();
                 });
-        enter(new State.Loading(loader));
+        state = new State.Loading(loader);
         loader.begin();
     }
 
     private void serve(S loaded) {
-        CoordinatorLog<S, R> log = new CoordinatorLog<>(kind, shard, leaderEpoch, clock, loaded);
+        CoordinatorLog<S, R> log = new CoordinatorLog<>(kind, partition, leaderEpoch, clock, loaded);
         State.Serving<M, S, R> serving = new State.Serving<>(kind.machines().apply(leaderEpoch), log);
-        enter(serving);
+        state = serving;
         step(serving, serving.machine()::begin);
-    }
-
-    /** The loader reads the log through the partition, which therefore keeps its shard meanwhile. */
-    private void enter(State next) {
-        if (state instanceof State.Loading)
-            shard.replica().departure().unpin();
-        if (next instanceof State.Loading)
-            shard.replica().departure().pin();
-        state = next;
     }
 
     /** Called when this broker does not lead in that epoch any more. */
@@ -145,7 +131,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
         timers.values().forEach(Shard.Timer::cancel);
         timers.clear();
         State before = state;
-        enter(new State.Refusing(why));
+        state = new State.Refusing(why);
         memory.clear();
         if (before instanceof State.Loading(CoordinatorLoader<?, ?> loader))
             loader.cancel();
@@ -191,7 +177,6 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
 
     /** @param work returns whether it succeeded */
     private void serve(Predicate<State.Serving<M, S, R>> work, Consumer<Errors> refused) {
-        shard.replica().countRequest();
         switch (state) {
             case State.Loading _ -> refused.accept(Errors.COORDINATOR_LOAD_IN_PROGRESS);
             case State.Refusing(Errors why) -> refused.accept(why);
@@ -352,7 +337,6 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
 
     private void setSliceTimer(State.Serving<M, S, R> serving, Object name, long delayMs) {
         schedule(name, delayMs, () -> {
-            SlicePacer pacer = pacers.apply(shard.replica().shard());
             long pauseMs = pacer.remainingPauseMs();
             if (pauseMs > 0)
                 setSliceTimer(serving, name, pauseMs);

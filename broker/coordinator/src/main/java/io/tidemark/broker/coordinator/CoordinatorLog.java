@@ -4,7 +4,6 @@ import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.partition.Partition;
-import io.tidemark.replication.partition.ReplicaShard;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceRequest;
@@ -71,7 +70,8 @@ final class CoordinatorLog<S, R> {
 
     private final CoordinatorKind<?, S, R> kind;
     private final int leaderEpoch;
-    private final ReplicaShard shard;
+    private final Partition partition;
+    private final Shard shard;
     private final Clock clock;
     private final RecordBatches<R> batches;
     private final Queue<Uncommitted<S>> uncommitted = new ArrayDeque<>();
@@ -79,11 +79,12 @@ final class CoordinatorLog<S, R> {
     private S committed;
 
     /** @param loaded the state at the end of the log, all of it committed */
-    CoordinatorLog(CoordinatorKind<?, S, R> kind, ReplicaShard shard, int leaderEpoch, Clock clock,
+    CoordinatorLog(CoordinatorKind<?, S, R> kind, Partition partition, int leaderEpoch, Clock clock,
             S loaded) {
         this.kind = kind;
         this.leaderEpoch = leaderEpoch;
-        this.shard = shard;
+        this.partition = partition;
+        this.shard = partition.shard();
         this.clock = clock;
         batches = new RecordBatches<>(kind.format(), kind.compression());
         newest = loaded;
@@ -95,7 +96,7 @@ final class CoordinatorLog<S, R> {
     }
 
     S committed() {
-        long highWatermark = shard.replica().log().highWatermark();
+        long highWatermark = partition.log().highWatermark();
         for (Uncommitted<S> next = uncommitted.peek(); next != null
                 && next.endOffset() <= highWatermark; next = uncommitted.peek()) {
             committed = next.state();
@@ -117,7 +118,7 @@ final class CoordinatorLog<S, R> {
 
     /** Replays records that were appended just now. */
     private S replay(S before, List<R> records) {
-        long offset = shard.replica().log().nextOffset() - records.size();
+        long offset = partition.log().nextOffset() - records.size();
         S state = before;
         for (R record : records)
             state = kind.format().replay(state, record, offset++);
@@ -152,7 +153,6 @@ final class CoordinatorLog<S, R> {
      */
     private boolean append(AppendOrigin origin, Supplier<ByteBuffer> batch, UnaryOperator<S> change,
             Consumer<Errors> callback) {
-        Partition partition = shard.replica();
         Write write = new Write(partition, shard, callback);
         committed();
         if (partition.isMoveCompleting() || uncommitted.size() >= MAX_UNCOMMITTED) {
@@ -176,7 +176,7 @@ final class CoordinatorLog<S, R> {
      */
     void appendInParts(List<R> records, Consumer<Errors> callback) {
         List<List<R>> parts = batches.parts(records,
-                shard.replica().log().config().acceptance().maxMessageBytes());
+                partition.log().config().acceptance().maxMessageBytes());
         Consumer<Errors> each = new Consumer<>() {
             private int left = parts.size();
             private Errors first = Errors.NONE;
@@ -200,7 +200,6 @@ final class CoordinatorLog<S, R> {
 
     /** Deletes obsolete records, at most up to the high watermark. */
     void deleteRecords(long beforeOffset) {
-        Partition partition = shard.replica();
         if (beforeOffset > partition.log().logStartOffset())
             partition.deleteRecords(beforeOffset, kind.appendTimeoutMs(), (error, _) -> {
                 if (error != Errors.NONE)

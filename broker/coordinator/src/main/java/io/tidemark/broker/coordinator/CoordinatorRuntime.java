@@ -173,7 +173,7 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
 
     /** Runs a task on the shard of a partition, and passes it that shard. */
     private void dispatch(int number, Consumer<Shard> task, Runnable rejected) {
-        replicas.migrations().dispatch(new TopicPartition(kind.topic(), number),
+        replicas.dispatch(new TopicPartition(kind.topic(), number),
                 on -> task.accept(on.shard()),
                 rejected);
     }
@@ -203,10 +203,7 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
         dispatch(number, on -> coordinators.submit(on, number, work, _ -> {}), () -> {});
     }
 
-    /**
-     * Runs an operation on all coordinators of this broker that are serving. Called while a change of the metadata is
-     * applied, when no coordinator is between two shards.
-     */
+    /** Runs an operation on all coordinators of this broker that are serving. */
     public void submitToAll(Operation<M, S, R> work) {
         for (ShardReplicas on : replicas.shards())
             on.shard().dispatch(
@@ -250,7 +247,6 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
         }
         TopicImage topic = images.get().topics().topic(kind.topic());
         AtomicReference<Errors> error = new AtomicReference<>(Errors.NONE);
-        // By partition, since asking each shard could miss a coordinator that migrates, or find it twice.
         FanOut.<Integer, List<T>>run(
                 IntStream.range(0, topic == null ? 0 : topic.partitions().size()).boxed().toList(),
                 (number, found) -> dispatch(number, on -> found.accept(ask(on, number, question, error::set)),

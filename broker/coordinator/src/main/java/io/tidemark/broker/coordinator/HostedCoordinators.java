@@ -5,10 +5,9 @@ import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.metadata.PartitionRegistration;
-import io.tidemark.replication.partition.CompanionTable;
 import io.tidemark.replication.partition.Partition;
-import io.tidemark.replication.partition.ReplicaShard;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,8 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The coordinators of one kind for the partitions that this broker leads. Each migrates with its partition; the
- * methods are called on the shard that they name.
+ * The coordinators of one kind for the partitions that this broker leads. The methods are called on the shard that they name.
  *
  * @param <M> the state machine
  * @param <S> the state in the log
@@ -31,7 +29,8 @@ final class HostedCoordinators<M extends StateMachine<S, R>, S, R> implements Le
     private final Executor io;
     private final CoordinatorMemory<S> memory;
     private final Map<Shard, SlicePacer> pacers = new ConcurrentHashMap<>();
-    private final CompanionTable<Integer, Coordinator<M, S, R>> byPartition = new CompanionTable<>();
+    /** Each value is owned by its shard. */
+    private final Map<Shard, Map<Integer, Coordinator<M, S, R>>> byShard = new ConcurrentHashMap<>();
 
     HostedCoordinators(CoordinatorKind<M, S, R> kind, Clock clock, Executor io, CoordinatorMemory<S> memory) {
         this.kind = kind;
@@ -42,33 +41,37 @@ final class HostedCoordinators<M extends StateMachine<S, R>, S, R> implements Le
 
     @Override
     public void changed(Partition partition) {
-        ReplicaShard shard = partition.replicaShard();
-        shard.execute(() -> update(shard));
+        partition.shard().execute(() -> update(partition));
     }
 
     /**
      * Starts or ends a coordinator. If the partition was deleted and created again meanwhile, the old one does not
      * lead.
      */
-    private void update(ReplicaShard shard) {
-        Partition partition = shard.replica();
+    private void update(Partition partition) {
+        Shard shard = partition.shard();
         int number = partition.id().partition();
         PartitionRegistration registration = partition.registration();
         boolean leads = partition.isLeader() && registration != null;
         int epoch = leads && registration != null ? registration.leaderEpoch() : -1;
-        Coordinator<M, S, R> known = find(partition.shard(), number);
+        Coordinator<M, S, R> known = find(shard, number);
         if (known != null && (known.isOf(partition, epoch) || (!leads && !known.isOf(partition))))
             return;
         if (known != null) {
-            byPartition.remove(known.shard(), number);
+            hostedOn(shard).remove(number);
             known.end();
         }
         if (leads && registration != null) {
-            Coordinator<M, S, R> next = new Coordinator<>(kind, shard, epoch, clock, io,
-                    memory.open(registration.leader(), registration.replicas().size()), this::pacerOf);
-            byPartition.put(shard, number, next);
+            Coordinator<M, S, R> next = new Coordinator<>(kind, partition, epoch, clock, io,
+                    memory.open(registration.leader(), registration.replicas().size()), pacerOf(shard));
+            hostedOn(shard).put(number, next);
             next.load();
         }
+    }
+
+    private Map<Integer, Coordinator<M, S, R>> hostedOn(Shard shard) {
+        Map<Integer, Coordinator<M, S, R>> known = byShard.get(shard);
+        return known != null ? known : byShard.computeIfAbsent(shard, _ -> new HashMap<>());
     }
 
     private SlicePacer pacerOf(Shard shard) {
@@ -77,7 +80,7 @@ final class HostedCoordinators<M extends StateMachine<S, R>, S, R> implements Le
 
     @Nullable
     Coordinator<M, S, R> find(Shard on, int partition) {
-        return byPartition.on(on).get(partition);
+        return hostedOn(on).get(partition);
     }
 
     void submit(Shard on, int partition, CoordinatorRuntime.Operation<M, S, R> operation,
@@ -98,6 +101,6 @@ final class HostedCoordinators<M extends StateMachine<S, R>, S, R> implements Le
     }
 
     List<Coordinator<M, S, R>> all(Shard on) {
-        return new ArrayList<>(byPartition.on(on).values());
+        return new ArrayList<>(hostedOn(on).values());
     }
 }

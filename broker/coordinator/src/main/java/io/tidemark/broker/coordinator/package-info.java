@@ -19,8 +19,7 @@
  * ({@link io.tidemark.broker.coordinator.StateSize}), with a reserve for the partitions that this broker may take over.
  *
  * <p><b>Threads.</b> A coordinator and its state machine are owned by the shard of their partition, and all their callbacks
- * run there. They migrate with the partition ({@link io.tidemark.replication.partition.ReplicaShard}). I/O
- * threads read the log and replay it.
+ * run there. I/O threads read the log and replay it.
  */
 @NullMarked
 package io.tidemark.broker.coordinator;

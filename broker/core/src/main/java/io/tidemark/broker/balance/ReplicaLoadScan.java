@@ -76,8 +76,6 @@ final class ReplicaLoadScan {
     }
 
     private void addLed(Partition partition, List<? super Led> rows) {
-        if (partition.departure().hasDeparted())
-            return;
         long appendedBytes = partition.takeAppendedBytes();
         PartitionRegistration known = partition.registration();
         boolean isLeader = known != null && known.isLedBy(brokerId);

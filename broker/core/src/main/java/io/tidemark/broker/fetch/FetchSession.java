@@ -229,14 +229,14 @@ public final class FetchSession {
             }
             waiting.remove(part);
             for (PartitionResult each : found)
-                add(part, each);
+                add(each);
             if (waiting.isEmpty())
                 finish();
             else
                 forceComplete();
         }
 
-        private void add(ShardPart part, PartitionResult partitionResult) {
+        private void add(PartitionResult partitionResult) {
             FetchKey key = keys.get(partitionResult.partition());
             if (key == null) {
                 partitionResult.data().release();
@@ -249,26 +249,8 @@ public final class FetchSession {
                     answers.add(SessionResult.failed(key, error));
                     return;
                 }
-                if (forward(part, partitionResult.partition(), Objects.requireNonNull(wanted.get(key))))
-                    return;
             }
             answers.add(new SessionResult(key, partitionResult.data(), true, partitionResult.offset()));
-        }
-
-        /** Reads a partition once more if it has gone to another shard, since an error would make a consumer back off. */
-        private boolean forward(ShardPart asked, TopicIdPartition partition, PartitionFetch fetch) {
-            ShardReplicas successor = replicas.migrations().successorOf(asked.on, partition);
-            if (successor == null || !(fetch.reader() instanceof FetchReader.Consumer))
-                return false;
-            ShardPart once = new ShardPart(successor);
-            FetchParams limits = fetchParams.splitOver(parts.size()).withoutWait();
-            waiting.add(once);
-            successor.shard().execute(() -> {
-                once.shardFetchSession.put(partition, fetch);
-                once.shardFetchSession.fetch(limits, found -> onOwnShard(() -> answered(once, found)));
-                once.shardFetchSession.close();
-            });
-            return true;
         }
 
         void forceComplete() {

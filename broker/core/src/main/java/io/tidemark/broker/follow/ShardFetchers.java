@@ -93,15 +93,6 @@ public final class ShardFetchers implements FetchSchedule {
         fetcher.ready(key, partition);
     }
 
-    @Override
-    public void forget(Partition partition) {
-        PartitionKey key = PartitionKey.of(partition.id());
-        hints.remove(key);
-        LeaderFetcher fetcher = byPartition.remove(key);
-        if (fetcher != null)
-            fetcher.forget(key);
-    }
-
     /** Uses an extra fetcher only once it is connected, so that no writer waits for that. */
     private LeaderFetcher choose(PartitionKey key, FetchPosition next, FetchLane lane) {
         Hint hint = lane == FetchLane.CATCHING_UP ? null : hints.get(key);

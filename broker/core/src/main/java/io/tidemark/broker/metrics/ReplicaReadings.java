@@ -26,22 +26,13 @@ public final class ReplicaReadings {
 
     /** Reads all replicas, for this source and the next one. */
     List<ReplicaReading> read() throws InterruptedException {
-        long migrations = host.migrations().count();
-        List<ReplicaReading> all = readShards();
-        // A replica that has changed its shard meanwhile may be missing, or there twice.
-        latest = host.migrations().count() == migrations ? all : readShards();
-        return latest;
-    }
-
-    private List<ReplicaReading> readShards() throws InterruptedException {
         List<ReplicaReading> all = new ArrayList<>();
         TopicsImage topics = images.get().topics();
         for (ShardReplicas shard : host.shards())
             all.addAll(ShardSlices.read(shard.shard(), shard::partitions,
-                    (Partition each, List<ReplicaReading> rows) -> {
-                        if (!each.departure().hasDeparted())
-                            rows.add(ReplicaReading.of(each, topics));
-                    }));
+                    (Partition each, List<ReplicaReading> rows) -> rows
+                            .add(ReplicaReading.of(each, topics))));
+        latest = all;
         return all;
     }
 

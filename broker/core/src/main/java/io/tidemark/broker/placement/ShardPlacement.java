@@ -6,12 +6,10 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The shard of each replica. A partition's name keeps its shard until that shard has released the replica, so no two
@@ -29,8 +27,7 @@ public final class ShardPlacement {
 
         int shard();
 
-        /** It was counted for its preferred leader on its first shard, and stays counted there. */
-        record Assigned(int shard, int firstShard, int leader) implements Place {}
+        record Assigned(int shard, int leader) implements Place {}
 
         /** @param removal tells this removal of the name from later ones */
         record Leaving(int shard, long removal) implements Place {}
@@ -78,7 +75,7 @@ public final class ShardPlacement {
                     || !topic.partitions().get(partition.partition()).replicas().contains(brokerId))
                 continue;
             int shard = before == null ? choose(group, rank, ofGroup) : before.shard();
-            places.put(partition, new Place.Assigned(shard, shard, group.leader()));
+            places.put(partition, new Place.Assigned(shard, group.leader()));
             ofGroup[shard]++;
             countsOf(group.leader())[shard]++;
         }
@@ -122,26 +119,15 @@ public final class ShardPlacement {
     }
 
     /**
-     * Returns a step that gives a replica another shard, or null if this broker has no such replica. The step is safe on
-     * any thread. It returns false, and does nothing, if the replica's place has changed since this call.
-     */
-    public @Nullable BooleanSupplier prepareChange(TopicPartition partition, int shard) {
-        if (!(places.get(partition) instanceof Place.Assigned now))
-            return null;
-        return () -> places.replace(partition, now,
-                new Place.Assigned(shard, now.firstShard(), now.leader()));
-    }
-
-    /**
      * Begins to remove a replica that the metadata has taken from this broker.
      *
      * @return frees the name unless it was added again; to be run, on any thread, once its shard has released it
      */
     public Runnable remove(TopicPartition partition) {
-        if (!(places.get(partition) instanceof Place.Assigned(int shard, int firstShard, int leader)))
+        if (!(places.get(partition) instanceof Place.Assigned(int shard, int leader)))
             return () -> {};
         int[] counts = countsOf(leader);
-        counts[firstShard]--;
+        counts[shard]--;
         if (Arrays.stream(counts).sum() == 0)
             countsByLeader.remove(leader);
         Place leaving = new Place.Leaving(shard, ++removals);

@@ -6,8 +6,7 @@ import io.tidemark.replication.partition.Partition;
 public interface LeadershipListener {
     /**
      * Called when this broker starts to lead the partition, once per leader epoch, or stops leading it. The partition
-     * is in the middle of a change: the listener must not call it, and schedules a task on its
-     * {@link Partition#replicaShard} instead. A migration causes one call, for the replica that has left.
+     * is in the middle of a change: the listener must not call it, and schedules a task on its shard instead.
      */
     void changed(Partition partition);
 }

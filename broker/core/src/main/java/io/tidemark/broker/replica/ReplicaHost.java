@@ -91,7 +91,6 @@ public final class ReplicaHost {
     private final BackgroundCopyThrottle scrubs;
     private final List<ShardReplicas> shards = new ArrayList<>();
     private final PlacementUpdates placements;
-    private final ReplicaMigrations migrations;
     private final PreferredDirectories preferred;
     private final ReplicationThrottles throttles;
     private final SlowBrokers slowBrokers;
@@ -119,7 +118,6 @@ public final class ReplicaHost {
         for (int i = 0; i < dependencies.shards().size(); i++)
             shards.add(onShard(i));
         placements = new PlacementUpdates(brokerId, dependencies.placement(), shards);
-        migrations = new ReplicaMigrations(dependencies.placement(), shards, dependencies.clock());
     }
 
     private ShardReplicas onShard(int index) {
@@ -140,9 +138,19 @@ public final class ReplicaHost {
                 moves, preferred);
     }
 
-    /** Returns the replicas of the shard that owns a partition. That may change at any time. */
+    /** Returns the replicas of the shard that owns a partition. */
     public ShardReplicas of(TopicPartition partition) {
         return shards.get(indexOf(partition));
+    }
+
+    /**
+     * Runs a task on the shard that owns a partition.
+     *
+     * @param rejected as for {@link Shard#dispatch}
+     */
+    public void dispatch(TopicPartition partition, Consumer<ShardReplicas> task, Runnable rejected) {
+        ShardReplicas on = of(partition);
+        on.shard().dispatch(() -> task.accept(on), rejected);
     }
 
     /** As {@link #of}, but returns the index in {@link #shards}. */
@@ -152,10 +160,6 @@ public final class ReplicaHost {
 
     public LogStore store() {
         return dependencies.store();
-    }
-
-    public ReplicaMigrations migrations() {
-        return migrations;
     }
 
     /** As {@link MetadataCache#isHandedOver}. */
@@ -203,7 +207,6 @@ public final class ReplicaHost {
      */
     public void onRegistered(long brokerEpoch) {
         inBackground(() -> dependencies.store().recordBrokerEpoch(brokerEpoch));
-        migrations.settle();
         ownEpoch = brokerEpoch;
         isAssigned = false;
         applyImage();
@@ -211,7 +214,6 @@ public final class ReplicaHost {
 
     /** Applies a metadata delta. */
     public void onDelta(ClusterDelta delta) {
-        migrations.settle();
         placements.onDelta(delta);
         dependencies.cache().set(delta.after());
         if (isAssigned && isImageCurrent())

@@ -5,7 +5,6 @@ import io.tidemark.common.task.Countdown;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
-import io.tidemark.replication.partition.DetachedReplica;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.shard.ShardPartitions;
@@ -14,7 +13,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
@@ -248,46 +246,6 @@ final class ReplicaLifecycle {
         slots.put(partition.topicPartition(), new ReplicaSlot.Failed(partition));
         if (stopping != null)
             stopping.countDown();
-    }
-
-    // ---- migrating between shards
-
-    /** A replica between two shards. */
-    record MigratingReplica(DetachedReplica state, AssignedPartition newest) {}
-
-    /** Takes out a replica that is ready to depart. Returns null, and keeps it, if its disk fails meanwhile. */
-    @Nullable
-    MigratingReplica detach(Partition partition) {
-        DetachedReplica state = partition.detach();
-        if (state == null)
-            return null;
-        periodic.remove(partition.id());
-        ReplicaSlot.Open slot = (ReplicaSlot.Open) Objects
-                .requireNonNull(slots.remove(partition.id().topicPartition()));
-        return new MigratingReplica(state, slot.newest());
-    }
-
-    /** Serves a detached replica, which the placement must have on this shard by now. */
-    void attach(MigratingReplica replica) {
-        shard.requireOwner(this);
-        if (stopping != null) {
-            replica.state().abandon();
-            return;
-        }
-        TopicIdPartition id = replica.newest().partition();
-        PartitionLog log = replica.state().log();
-        try {
-            storage.takeOver(id.topicPartition(), log);
-        } catch (LogOfflineException e) {
-            notOpened(id, e);
-            replica.state().abandon();
-            return;
-        }
-        Partition partition = new Partition(context, id, replica.newest().originalName(), log,
-                replica.state().directory(),
-                replica.newest().minInsyncReplicas());
-        partition.continueFrom(replica.state());
-        serve(partition, replica.newest());
     }
 
     // ---- deleting

@@ -66,11 +66,6 @@ final class ReplicaStorage {
         }
     }
 
-    /** Makes this shard the owner of a log that another shard has given up. */
-    void takeOver(TopicPartition partition, PartitionLog log) {
-        log.transferTo(store.ownerOf(partition));
-    }
-
     /** Deletes a retired log, and runs a task once its name is free. */
     void delete(TopicPartition key, long delayMs, Runnable deleted) {
         context.onIo(queues.deletions().add(key, () -> deleteLog(key, delayMs, deleted)));

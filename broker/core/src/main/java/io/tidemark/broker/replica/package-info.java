@@ -11,7 +11,6 @@
  * The host is called on the shard that replays the metadata, and schedules tasks on the others in the order of the
  * deltas. A partition's name keeps its {@linkplain io.tidemark.broker.placement shard} until that has released the
  * replica, so a topic that is deleted and created again is handled by the shards that are still deleting the old logs.
- * A {@link io.tidemark.broker.replica.ReplicaMigration} is settled before any metadata is applied.
  *
  * <p><b>Stale metadata.</b> {@link io.tidemark.broker.replica.ControllerContact} tracks when the controllers last
  * answered; {@link io.tidemark.broker.replica.MetadataCache} tracks the partitions that this broker leads according to

@@ -381,15 +381,6 @@ public final class TestBroker implements AutoCloseable {
         return host.of(partition.topicPartition());
     }
 
-    /** Begins to take a replica to the next shard. */
-    public void migrate(TopicIdPartition partition) {
-        onShard(() -> {
-            host.migrations().begin(partition,
-                    (host.indexOf(partition.topicPartition()) + 1) % shards.size());
-            return true;
-        });
-    }
-
     /** Returns a partition's log end offset. */
     public long endOf(String topic, int partition) {
         return Objects.requireNonNull(store.log(new TopicPartition(topic, partition)))

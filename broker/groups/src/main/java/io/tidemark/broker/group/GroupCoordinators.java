@@ -16,7 +16,6 @@ import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
-import io.tidemark.broker.replica.ReplicaMigrations;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareStateStore;
 import io.tidemark.broker.transactional.TransactionEnd;
@@ -49,7 +48,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupCoordinators {
     private final CoordinatorRuntime<GroupStateMachine, GroupsState, GroupRecord> runtime;
-    private final ReplicaMigrations migrations;
     private final Executor io;
 
     /**
@@ -63,7 +61,6 @@ public final class GroupCoordinators {
     public GroupCoordinators(NodeConfig config, ReplicaHost replicas, MetadataCache images, Clock clock,
             Executor io, Randomness randomness, ShareStateStore states, GroupBudgets budgets) {
         this.io = io;
-        migrations = replicas.migrations();
         GroupSettings settings = GroupSettings.of(config);
         Compression compression = Compression
                 .of(CompressionType.forId(config.get(GroupKeys.OFFSETS_TOPIC_COMPRESSION_CODEC))).build();
@@ -86,11 +83,6 @@ public final class GroupCoordinators {
     public <T> void submit(String groupId, Request<GroupStateMachine, GroupsState, GroupRecord, T> request,
             Function<Errors, T> refusal, Consumer<T> callback) {
         runtime.submit(groupId, request, refusal, callback);
-    }
-
-    /** The migrations, during which {@link #submit} and {@link #endTransaction} wait. */
-    public ReplicaMigrations migrations() {
-        return migrations;
     }
 
     /** The partition of a group; null while the topic does not exist. */

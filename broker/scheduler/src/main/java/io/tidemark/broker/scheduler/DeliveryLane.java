@@ -87,7 +87,7 @@ final class DeliveryLane {
             if (outcome instanceof RoundCompleted completed
                     && (schedules.size() == MAX_SCHEDULES || completed.handled() < schedules.size()))
                 notBeforeMs = Math.max(notBeforeMs, resources.pace()
-                        .nextRoundMs(parts.shard().replica().shard(), nowMs, clock.monotonicMs()));
+                        .nextRoundMs(parts.shard(), nowMs, clock.monotonicMs()));
             ended(outcome, schedules.size());
         }).begin();
     }

@@ -2,7 +2,7 @@ package io.tidemark.broker.scheduler;
 
 import io.tidemark.broker.scheduler.ScheduleLog.FailedRead;
 import io.tidemark.broker.scheduler.ScheduleLog.ParsedItems;
-import io.tidemark.replication.partition.ReplicaShard;
+import io.tidemark.replication.partition.Partition;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ final class LogReplay {
 
     private record OffsetWaiter(long offset, Runnable task) {}
 
-    private final ReplicaShard shard;
+    private final Partition replica;
     private final ScheduleLog log;
     private final ScheduleIndex index;
     private final Runnable onProgress;
@@ -30,13 +30,13 @@ final class LogReplay {
     private long nextOffset;
     private @Nullable String problem;
 
-    LogReplay(ReplicaShard shard, ScheduleLog log, ScheduleIndex index, Runnable onProgress) {
-        this.shard = shard;
+    LogReplay(Partition replica, ScheduleLog log, ScheduleIndex index, Runnable onProgress) {
+        this.replica = replica;
         this.log = log;
         this.index = index;
         this.onProgress = onProgress;
-        nextOffset = shard.replica().log().logStartOffset();
-        loadEndOffset = shard.replica().log().logEndOffset();
+        nextOffset = replica.log().logStartOffset();
+        loadEndOffset = replica.log().logEndOffset();
     }
 
     void readNext() {
@@ -67,9 +67,9 @@ final class LogReplay {
     private void failed(String why) {
         if (problem == null)
             LOG.error("The scheduler of {} delivers nothing until it can read its log: {}",
-                    shard.replica().id(), why);
+                    replica.id(), why);
         problem = "Failed to read the log: " + why + ".";
-        shard.schedule(RETRY_MS, this::readNext);
+        replica.shard().schedule(RETRY_MS, this::readNext);
     }
 
     /** Runs a task when the index has all records below an offset, which may be at once or never. */
@@ -89,7 +89,7 @@ final class LogReplay {
 
     /** Returns how many records this leader has appended that the index does not have yet. */
     long unreplayedRecords() {
-        return shard.replica().log().nextOffset() - Math.max(nextOffset, loadEndOffset);
+        return replica.log().nextOffset() - Math.max(nextOffset, loadEndOffset);
     }
 
     @Nullable

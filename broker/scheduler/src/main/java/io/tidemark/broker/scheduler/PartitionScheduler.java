@@ -5,7 +5,7 @@ import io.tidemark.broker.scheduler.TargetTopics.TargetTopic;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.SchedulerStatus;
-import io.tidemark.replication.partition.ReplicaShard;
+import io.tidemark.replication.partition.Partition;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
@@ -29,14 +29,14 @@ final class PartitionScheduler {
     private boolean hasLoaded;
     private boolean isClosed;
 
-    PartitionScheduler(SchedulerContext context, ReplicaShard shard, int leaderEpoch) {
+    PartitionScheduler(SchedulerContext context, Partition replica, int leaderEpoch) {
         this.context = context;
         this.leaderEpoch = leaderEpoch;
-        TopicIdPartition id = shard.replica().id();
-        ScheduleLog log = new ScheduleLog(shard, leaderEpoch, context.io());
+        TopicIdPartition id = replica.id();
+        ScheduleLog log = new ScheduleLog(replica, leaderEpoch, context.io());
         ScheduleIndex index = new ScheduleIndex(context.randomness().nextLong());
-        parts = new SchedulerParts(context, shard, id, log, index,
-                new LogReplay(shard, log, index, this::advance),
+        parts = new SchedulerParts(context, replica, id, log, index,
+                new LogReplay(replica, log, index, this::advance),
                 new HeldTargets(id, context.clock()));
         first = new DeliveryLane(parts, false, this::advance);
         retries = new DeliveryLane(parts, true, this::advance);

@@ -1,9 +1,8 @@
 package io.tidemark.broker.scheduler;
 
 import io.tidemark.broker.coordinator.AwaitedResponse;
+import io.tidemark.common.port.Shard;
 import io.tidemark.replication.partition.Partition;
-import io.tidemark.replication.partition.ReplicaCompanion;
-import io.tidemark.replication.partition.ReplicaShard;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.RecordBatch;
@@ -24,9 +23,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the committed log of a partition in one leader epoch. The shard finds the records as it does for a consumer, and
- * an I/O thread parses them. Owned by the shard, and migrates with it.
+ * an I/O thread parses them. Owned by the shard.
  */
-final class ScheduleLog implements PendingFetch, ReplicaCompanion {
+final class ScheduleLog implements PendingFetch {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduleLog.class);
     private static final FetchReader READER = new FetchReader.Consumer(false, true);
     /** The pause before a retry when the I/O threads are at their limit. */
@@ -58,7 +57,8 @@ final class ScheduleLog implements PendingFetch, ReplicaCompanion {
 
     record FailedRead<T>(String why) implements ReadOutcome<T> {}
 
-    private final ReplicaShard shard;
+    private final Partition partition;
+    private final Shard shard;
     private final int leaderEpoch;
     private final Executor io;
     /** At most one for the replay, each lane and each listing. */
@@ -66,12 +66,13 @@ final class ScheduleLog implements PendingFetch, ReplicaCompanion {
     private boolean isWakeScheduled;
     private boolean isClosed;
 
-    ScheduleLog(ReplicaShard shard, int leaderEpoch, Executor io) {
-        this.shard = shard;
+    ScheduleLog(Partition partition, int leaderEpoch, Executor io) {
+        this.partition = partition;
+        this.shard = partition.shard();
         this.leaderEpoch = leaderEpoch;
         this.io = io;
-        shard.add(this);
-        arrived(shard.replica());
+        if (!partition.addPendingFetch(this))
+            LOG.debug("The scheduler of {} polls its log, which has too many readers", partition.id());
     }
 
     /**
@@ -83,7 +84,7 @@ final class ScheduleLog implements PendingFetch, ReplicaCompanion {
         if (isClosed)
             return;
         Runnable again = () -> read(offset, maxBytes, parser, callback);
-        FetchedPartition fetched = shard.replica()
+        FetchedPartition fetched = partition
                 .fetchAgain(
                         new PartitionFetch(READER, offset, leaderEpoch, PartitionFetch.NO_EPOCH, maxBytes),
                         true);
@@ -162,7 +163,6 @@ final class ScheduleLog implements PendingFetch, ReplicaCompanion {
 
     private <T> ReadOutcome<T> damaged(int position, long offset) {
         shard.dispatch(() -> {
-            Partition partition = shard.replica();
             if (!isClosed)
                 partition.repair(
                         new Damage(partition.log().directory(), position, offset, "the batch is corrupt"),
@@ -187,21 +187,8 @@ final class ScheduleLog implements PendingFetch, ReplicaCompanion {
         });
     }
 
-    @Override
-    public void leaving(Partition replica) {
-        replica.removePendingFetch(this);
-    }
-
-    @Override
-    public void arrived(Partition replica) {
-        if (!replica.addPendingFetch(this))
-            LOG.debug("The scheduler of {} polls its log, which has too many readers", replica.id());
-        wake();
-    }
-
     void close() {
         isClosed = true;
-        shard.remove(this);
-        leaving(shard.replica());
+        partition.removePendingFetch(this);
     }
 }

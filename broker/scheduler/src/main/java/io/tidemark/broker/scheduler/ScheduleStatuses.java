@@ -131,7 +131,7 @@ final class ScheduleStatuses {
                 callback.accept(refusal(Errors.COORDINATOR_LOAD_IN_PROGRESS));
             else // So that a client finds what it has just written.
                 scheduler.parts().replay().whenReplayed(
-                        scheduler.parts().shard().replica().log().highWatermark(),
+                        scheduler.parts().replica().log().highWatermark(),
                         () -> list(scheduler, request, callback));
         }, () -> callback.accept(refusal(Errors.REQUEST_TIMED_OUT)));
     }

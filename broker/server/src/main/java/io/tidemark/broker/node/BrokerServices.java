@@ -82,7 +82,6 @@ final class BrokerServices {
             BooleanSupplier isStopping, BrokerService slowDisks) {
         this.context = context;
         replicas = new ReplicaService(context);
-        network.hosts().withoutPartitions().forEach(replicas.host().migrations()::addRouter);
         authorization = Authorization.of(context.config(), context.plugins().authorizer(), context.images(),
                 context.environment().clock());
         FaultHandler faults = context.environment().faults();

@@ -20,11 +20,9 @@ import io.tidemark.broker.repair.ReplicaCopies;
 import io.tidemark.broker.replica.LogEndReporter;
 import io.tidemark.broker.replica.PartitionMemory;
 import io.tidemark.broker.replica.ReplicaHost;
-import io.tidemark.broker.replica.ShardBalancer;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.status.BrokerCordon;
 import io.tidemark.common.budget.StateKind;
-import io.tidemark.common.config.key.ThreadKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -195,9 +193,6 @@ final class ReplicaService implements BrokerService {
     @Override
     public void begin() {
         host.begin();
-        new ShardBalancer(context.metadataShard(), context.environment().clock(), host,
-                index -> context.shards().shard(index).utilization(),
-                context.config().get(ThreadKeys.SHARD_BALANCE_THRESHOLD_PERCENT)).begin();
     }
 
     @Override
@@ -212,15 +207,9 @@ final class ReplicaService implements BrokerService {
     public List<MetricSource> metrics() {
         List<MetricSource> sources = new ArrayList<>(List.of(new PartitionMetrics(host.shards(), readings),
                 new TopicMetrics(host.shards(), context.images()), this::addDirectories,
-                this::addMigrations, this::addLease));
+                this::addLease));
         remoteStorage.ifPresent(sources::add);
         return sources;
-    }
-
-    private void addMigrations(MetricPage page) {
-        page.counter("tidemark_shard_migrations_total",
-                "Replicas that have gone from a busy shard to another one.")
-                .add(host.migrations().count());
     }
 
     private void addLease(MetricPage page) {

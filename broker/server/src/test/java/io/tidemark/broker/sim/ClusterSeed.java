@@ -47,11 +47,6 @@ public record ClusterSeed(long seed, int brokers, int partitions, int replicas, 
                 1_000 + random.nextInt(10_000));
     }
 
-    public ClusterSeed withShards(int count) {
-        return new ClusterSeed(seed, brokers, partitions, replicas, minInsync, flushAll, count, chaosMs,
-                ioDelayMs, lagMs, latency, lostOneIn, doubledOneIn, segmentMs, retentionBytes);
-    }
-
     /** Returns this cluster with the default contract of a write. */
     ClusterSeed withDefaultContract() {
         return new ClusterSeed(seed, brokers, partitions, replicas, (replicas + 1) / 2, true, shards, chaosMs,

@@ -35,7 +35,8 @@ final class FileUsers {
 
     private static boolean hasNoName(int descriptor) {
         try {
-            return (int) Files.getAttribute(OsDisk.PROCFS.resolve("self/fd/" + descriptor), "unix:nlink") == 0;
+            return (int) Files.getAttribute(OsDisk.PROCFS.resolve("self/fd/" + descriptor),
+                    "unix:nlink") == 0;
         } catch (IOException unknown) {
             return false;
         }
@@ -53,6 +54,7 @@ final class FileUsers {
     private static MethodHandle linkFcntl() {
         Linker linker = Linker.nativeLinker();
         return linker.downcallHandle(linker.defaultLookup().findOrThrow("fcntl"),
-                FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT), Linker.Option.firstVariadicArg(2));
+                FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT),
+                Linker.Option.firstVariadicArg(2));
     }
 }

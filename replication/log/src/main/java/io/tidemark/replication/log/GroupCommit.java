@@ -100,10 +100,6 @@ public final class GroupCommit {
             whenStopped.run();
     }
 
-    public boolean isRunning() {
-        return running;
-    }
-
     /**
      * Returns whether appends should wait, because they close segments faster than the disk flushes them. A follower
      * may close twice as many as a leader, so that the leader sets the pace if their disks are alike.

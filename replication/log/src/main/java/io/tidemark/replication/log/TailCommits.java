@@ -45,10 +45,6 @@ public final class TailCommits {
         }
     }
 
-    public boolean isRunning() {
-        return pending != null;
-    }
-
     /** As {@link GroupCommit#stop}. */
     public void stop(Runnable whenStopped) {
         this.whenStopped = whenStopped;

@@ -113,11 +113,6 @@ public final class IsrTracker {
         return registration.isr().contains(brokerId);
     }
 
-    /** Returns whether no proposal of this leader may still change the ISR. */
-    public boolean isSettled() {
-        return negotiation.isFree();
-    }
-
     public boolean isUnderMinIsr() {
         return registration.isr().size() < minInsync();
     }

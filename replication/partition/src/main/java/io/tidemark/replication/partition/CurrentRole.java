@@ -12,7 +12,6 @@ import io.tidemark.replication.replica.LogJobs;
 import io.tidemark.replication.replica.LogTrimming;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
-import io.tidemark.replication.tier.LeaderTier;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -138,18 +137,6 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
         applyMinInsync();
     }
 
-    /** Takes the role that the replica had on another shard. */
-    void continueFrom(DetachedReplica replica) {
-        PartitionRegistration registration = replica.registration();
-        newest = registration;
-        guarded(() -> {
-            if (registration.isLedBy(context.brokerId()))
-                beginLeading(registration, replica.tier());
-            else
-                follow(registration, replica.leaderHighWatermark());
-        });
-    }
-
     private void apply(PartitionRegistration next) {
         boolean leads = next.isLedBy(context.brokerId());
         if (role instanceof Leader leader && leads && leader.leaderEpoch() == next.leaderEpoch()) {
@@ -163,7 +150,7 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
             if (leads)
                 lead(next);
             else
-                follow(next, Follower.UNREPORTED);
+                follow(next);
             pending.fetches().wake();
         }
     }
@@ -185,10 +172,10 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
             listener.run();
             return;
         }
-        beginLeading(next, null);
+        beginLeading(next);
     }
 
-    private void beginLeading(PartitionRegistration next, LeaderTier.@Nullable RemoteState tier) {
+    private void beginLeading(PartitionRegistration next) {
         enterEpoch("leader", next);
         if (next.isReadOnly())
             local.log().removeEmptyEpochs();
@@ -197,21 +184,18 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
         if (next.isPromoted())
             MirrorTransitions.takeOver(local, next.leaderEpoch(), context.clock().wallMs());
         Leader leader = new Leader(context, local, traffic, trimming, pending, next, this::applyRetention);
-        if (tier != null)
-            leader.tiering().continueFrom(tier);
         role = leader;
         leader.begin();
         listener.run();
     }
 
-    private void follow(PartitionRegistration next, long leaderHighWatermark) {
+    private void follow(PartitionRegistration next) {
         leave();
         pending.failWrites(Errors.NOT_LEADER_OR_FOLLOWER);
         if (isOffline())
             return;
         enterEpoch("follower", next);
-        Follower follower = new Follower(context.brokerId(), local, pending.fetches(), trimming, next,
-                leaderHighWatermark);
+        Follower follower = new Follower(context.brokerId(), local, pending.fetches(), trimming, next);
         role = follower;
         listener.run();
         notifyIfReady(follower);
@@ -283,14 +267,6 @@ final class CurrentRole implements LogJobs.Owner, WriteGate.GatedReplica {
     public void chargeDisk(Object connection, int bytes) {
         if (role instanceof Leader)
             local.chargeDisk(connection, bytes);
-    }
-
-    /** Returns whether all that it has received is written, and for a leader also committed and answered. */
-    boolean isDrained() {
-        if (inTurn || pending.gate().isHolding() || !pending.produces().isEmpty())
-            return false;
-        return role instanceof Follower follower ? follower.isReady()
-                : local.log().highWatermark() == local.log().logEndOffset();
     }
 
     BackpressureView backpressure() {

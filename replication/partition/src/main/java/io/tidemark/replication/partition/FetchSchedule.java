@@ -7,7 +7,4 @@ public interface FetchSchedule {
      * flushed records.
      */
     void readyToFetch(Partition partition);
-
-    /** Called when a replica has left the shard. Its leader keeps serving it, so no error would end its fetches. */
-    default void forget(Partition partition) {}
 }

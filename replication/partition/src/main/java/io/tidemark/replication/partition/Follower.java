@@ -30,7 +30,7 @@ final class Follower implements PartitionRole {
     static final long ROOM_CHECK_MS = 1_000;
 
     /** Stands for the leader's high watermark before its first report. */
-    static final long UNREPORTED = Long.MAX_VALUE;
+    private static final long UNREPORTED = Long.MAX_VALUE;
 
     /** All followers for which no writer waits are one writer of their disk. */
     private static final Object CATCHING_UP = new Object();
@@ -43,7 +43,7 @@ final class Follower implements PartitionRole {
     private PartitionRegistration registration;
 
     /** The high watermark that the leader reported last in this epoch. */
-    private long leaderHighWatermark;
+    private long leaderHighWatermark = UNREPORTED;
 
     /** The response whose batches are staged, until the end of the turn. Invariant: no other is appended meanwhile. */
     private @Nullable LeaderResponse staged;
@@ -51,13 +51,12 @@ final class Follower implements PartitionRole {
     private boolean isWaitingForStore;
 
     Follower(int brokerId, LocalReplica local, PendingFetches pendingFetches, LogTrimming trimming,
-            PartitionRegistration registration, long leaderHighWatermark) {
+            PartitionRegistration registration) {
         this.brokerId = brokerId;
         this.local = local;
         this.pendingFetches = pendingFetches;
         this.trimming = trimming;
         this.registration = registration;
-        this.leaderHighWatermark = leaderHighWatermark;
         local.log().removeEmptyEpochs();
         local.flushIfDue();
     }
@@ -68,10 +67,6 @@ final class Follower implements PartitionRole {
 
     PartitionRegistration registration() {
         return registration;
-    }
-
-    long leaderHighWatermark() {
-        return leaderHighWatermark;
     }
 
     void update(PartitionRegistration later) {

@@ -127,12 +127,6 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         return !isr.isUnderMinIsr() && !isr.isStillStale();
     }
 
-    /** Returns whether it commits, and waits for nothing but the fetches of its followers. */
-    boolean isSteady() {
-        return isCommitting() && isr.isSettled() && deletes.isIdle()
-                && features.stream().allMatch(LeaderFeature::isIdle);
-    }
-
     boolean isAwaitingTransfers() {
         return isr.isAwaitingTransfers();
     }

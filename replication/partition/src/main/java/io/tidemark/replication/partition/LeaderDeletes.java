@@ -51,7 +51,7 @@ final class LeaderDeletes {
         return Errors.NONE;
     }
 
-    boolean isIdle() {
+    private boolean isIdle() {
         return pending.size() == 0;
     }
 

@@ -8,8 +8,5 @@ sealed interface LeaderFeature permits LeaderTiering, MirrorEpoch {
     /** Called when the high watermark has advanced, before any reader learns of it. */
     default void committed(long highWatermark) {}
 
-    /** Returns whether it has no work that would be lost if the replica changed its shard. */
-    boolean isIdle();
-
     default void end() {}
 }

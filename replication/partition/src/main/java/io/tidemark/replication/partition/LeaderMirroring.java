@@ -21,35 +21,17 @@ public final class LeaderMirroring {
     private final CurrentRole role;
     private final LogJobs jobs;
     private final Leader leader;
-    private final ReplicaDeparture departure;
 
-    LeaderMirroring(LocalReplica local, CurrentRole role, LogJobs jobs, Leader leader,
-            ReplicaDeparture departure) {
+    LeaderMirroring(LocalReplica local, CurrentRole role, LogJobs jobs, Leader leader) {
         this.local = local;
         this.role = role;
         this.jobs = jobs;
         this.leader = leader;
-        this.departure = departure;
     }
 
     /** Returns whether the leader epoch lasts, and no job holds the log. */
     public boolean isLeading() {
         return leader.equals(role.get()) && !jobs.isLogHeld() && !local.log().isOffline();
-    }
-
-    /** Returns whether the replica has migrated, so that another object leads. Does not require {@link #isLeading}. */
-    public boolean hasDeparted() {
-        return departure.hasDeparted();
-    }
-
-    /** Returns whether the replica migrates once all its records are committed. */
-    public boolean isLeaving() {
-        return departure.isLeaving();
-    }
-
-    /** Keeps the replica on its shard for the rest of this epoch, so that no other copy begins in it. */
-    public void awaitNextEpoch() {
-        leader.mirror().awaitNextEpoch();
     }
 
     public int leaderEpoch() {

@@ -83,20 +83,6 @@ public final class LeaderTiering implements LeaderFeature {
             tier.step();
     }
 
-    @Override
-    public boolean isIdle() {
-        return (tier == null || tier.isIdle()) && damage() == null;
-    }
-
-    LeaderTier.@Nullable RemoteState state() {
-        return tier == null ? null : tier.state();
-    }
-
-    /** Continues the work of this leader epoch that another shard has begun. Called before {@link #reconfigured}. */
-    void continueFrom(LeaderTier.RemoteState state) {
-        tier = new LeaderTier(Objects.requireNonNull(shared), local.id(), state, new Callbacks());
-    }
-
     private void damageChanged() {
         if (tier != null)
             tier.damageChanged();

@@ -14,9 +14,6 @@ final class MirrorEpoch implements LeaderFeature {
     private final LogTrimming trimming;
     private final Supplier<PartitionRegistration> registration;
 
-    /** Whether the mirror has asked the controllers for a change that ends this epoch. */
-    private boolean isAwaitingNextEpoch;
-
     MirrorEpoch(LocalReplica local, LogTrimming trimming, Supplier<PartitionRegistration> registration) {
         this.local = local;
         this.trimming = trimming;
@@ -36,15 +33,6 @@ final class MirrorEpoch implements LeaderFeature {
         long start = Math.min(offset, local.log().highWatermark());
         if (start > local.log().logStartOffset())
             trimming.deleteBelow(start);
-    }
-
-    void awaitNextEpoch() {
-        isAwaitingNextEpoch = true;
-    }
-
-    @Override
-    public boolean isIdle() {
-        return !isAwaitingNextEpoch;
     }
 
     /**

@@ -56,7 +56,6 @@ public final class Partition {
     private final LogJobs jobs;
     private final TieredRestart tieredRestart;
     private final ReplicaFetching fetching;
-    private final ReplicaDeparture departure;
 
     /**
      * Creates a replica without a role; it gets one by {@link #assign}.
@@ -79,7 +78,6 @@ public final class Partition {
         this.jobs = new LogJobs(context.jobs(), local, role);
         this.tieredRestart = new TieredRestart(context, local, role, jobs);
         this.fetching = new ReplicaFetching(context.shard(), local, traffic, role, jobs, tieredRestart);
-        this.departure = new ReplicaDeparture(local, role, jobs);
     }
 
     private void flushed() {
@@ -256,44 +254,6 @@ public final class Partition {
         jobs.stop(isRemoved, whenReleased);
     }
 
-    // ---- changing the shard
-
-    /** Returns an estimate of the work that it has caused since the last call, to compare it with other replicas. */
-    public long takeWork() {
-        context.shard().requireOwner(this);
-        return traffic.takeWork();
-    }
-
-    /** Adds a request that a feature has served on this shard to {@link #takeWork}. */
-    public void countRequest() {
-        traffic.countRequest();
-    }
-
-    /** Returns the shard for state that migrates with this replica. Called on the shard. */
-    public ReplicaShard replicaShard() {
-        return departure.companionsOf(this);
-    }
-
-    /** Decides when this replica may leave its shard. */
-    public ReplicaDeparture departure() {
-        return departure;
-    }
-
-    /** Ends a replica whose {@link #departure} is ready. Returns null if its disk fails meanwhile. */
-    public @Nullable DetachedReplica detach() {
-        context.shard().requireOwner(this);
-        DetachedReplica replica = departure.depart();
-        context.fetches().forget(this);
-        return replica;
-    }
-
-    /** Takes the role and companions of the replica whose log this one has. Called before the first {@link #assign}. */
-    public void continueFrom(DetachedReplica replica) {
-        context.shard().requireOwner(this);
-        role.continueFrom(replica);
-        departure.continueFrom(replica, this);
-    }
-
     // ---- writing
 
     /**
@@ -333,7 +293,7 @@ public final class Partition {
     /** The side of this replica that its mirror uses; null unless it leads a read-only partition. */
     public @Nullable LeaderMirroring mirroring() {
         return role.get() instanceof Leader leader && leader.registration().isReadOnly()
-                ? new LeaderMirroring(local, role, jobs, leader, departure) : null;
+                ? new LeaderMirroring(local, role, jobs, leader) : null;
     }
 
     // ---- reading

@@ -61,7 +61,8 @@ final class PartitionReads {
     }
 
     /** Only consumers see the part of the log that is in remote storage. */
-    private static FetchedPartition serveAsLeader(Leader leader, PartitionFetch fetch, boolean atLeastOneBatch,
+    private static FetchedPartition serveAsLeader(Leader leader, PartitionFetch fetch,
+            boolean atLeastOneBatch,
             boolean isNew) {
         if (!(fetch.reader() instanceof FetchReader.Consumer consumer))
             return leader.fetch(fetch, atLeastOneBatch, isNew);

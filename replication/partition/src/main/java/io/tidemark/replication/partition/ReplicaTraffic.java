@@ -4,18 +4,13 @@ import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.throttle.ReplicaThrottle;
 import io.tidemark.replication.traffic.TopicTraffic;
 
-/** Counts the bytes that enter and leave one replica, for metrics, balancing and throttles. Owned by the shard. */
+/** Counts the bytes that enter and leave one replica, for metrics, the balance of brokers and throttles. Owned by the shard. */
 final class ReplicaTraffic {
-    /** Roughly how many bytes a shard copies in the time that it needs for a request, and to check a record. */
-    private static final int REQUEST_WORK = 16 << 10;
-    private static final int RECORD_WORK = 64;
-
     private final TopicTraffic topic;
     private final ReplicaThrottle throttle;
 
     /** The bytes that clients have written since {@link #takeAppendedBytes}. */
     private long appendedBytes;
-    private long work;
     private long withheldFromFollowersBytes;
 
     ReplicaTraffic(TopicTraffic topic, ReplicaThrottle throttle) {
@@ -35,7 +30,6 @@ final class ReplicaTraffic {
     void appended(long records, int bytes) {
         topic.appended(records, bytes);
         appendedBytes += bytes;
-        addWork(bytes + records * RECORD_WORK);
     }
 
     /** Returns how many bytes were appended as the leader since the last call. */
@@ -45,23 +39,7 @@ final class ReplicaTraffic {
         return taken;
     }
 
-    /** Returns the work since the last call, as the number of bytes that would take as long to copy. */
-    long takeWork() {
-        long taken = work;
-        work = 0;
-        return taken;
-    }
-
-    void countRequest() {
-        addWork(0);
-    }
-
-    private void addWork(long bytes) {
-        work += REQUEST_WORK + bytes;
-    }
-
     void receivedFromLeader(int bytes) {
-        addWork(bytes);
         throttle.received(bytes);
         topic.receivedFromLeader(bytes);
     }
@@ -75,7 +53,6 @@ final class ReplicaTraffic {
     }
 
     void sent(FetchReader reader, int bytes) {
-        addWork(bytes);
         switch (reader) {
             case FetchReader.Consumer _ -> topic.sentToConsumer(bytes);
             case FetchReader.Follower _ -> {

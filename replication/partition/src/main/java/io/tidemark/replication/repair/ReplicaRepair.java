@@ -80,11 +80,6 @@ public final class ReplicaRepair {
         return isBusy;
     }
 
-    /** Whether no damage is known. */
-    public boolean isIdle() {
-        return !isBusy && places.isEmpty();
-    }
-
     // ---- damage
 
     /**

@@ -36,7 +36,7 @@ final class DeletionQueue implements LogJob {
             markFirst();
     }
 
-    boolean isIdle() {
+    private boolean isIdle() {
         return queued.isEmpty();
     }
 

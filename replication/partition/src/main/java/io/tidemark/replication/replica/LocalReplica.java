@@ -180,14 +180,6 @@ public final class LocalReplica {
         flushes.flushIfDue();
     }
 
-    public boolean isFlushing() {
-        return flushes.isRunning();
-    }
-
-    public boolean isCommitting() {
-        return commits.isRunning();
-    }
-
     /** Starts no flush or commit until {@link #resumeFlushes}, and runs {@code whenStopped} once none runs. */
     void stopFlushes(Runnable whenStopped) {
         Countdown running = new Countdown(2, whenStopped);

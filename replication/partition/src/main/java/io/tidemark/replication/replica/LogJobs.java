@@ -102,12 +102,6 @@ public final class LogJobs {
         return truncation.isRunning() || hold.isActive();
     }
 
-    /** Returns whether no job has begun or waits to be repeated. */
-    public boolean isIdle() {
-        return !isLogHeld() && !cleaning.isRunning() && !scrubbing.isRunning() && moving.isIdle()
-                && local.repair().isIdle() && local.deletions().isIdle();
-    }
-
     /** Repairs a damage, and reports the outcome of the next attempt. */
     public void repair(Damage damage, Consumer<RepairOutcome> listener) {
         local.repair().repair(damage, listener);

@@ -90,10 +90,6 @@ final class ReplicaMoving implements LogJob {
                 Math.max(0, local.log().logEndOffset() - copied));
     }
 
-    boolean isIdle() {
-        return wanted == null && copy == null && !steps.isWorking();
-    }
-
     /** Pauses copying. Never called while the log is held. */
     @Override
     public void pause(Runnable then) {

@@ -62,10 +62,6 @@ public final class ReplicaScrubbing implements LogJob {
                 && new LogRestoration(local.log()).hasClosedSegment();
     }
 
-    boolean isRunning() {
-        return pass != null;
-    }
-
     /** Reads all closed segments once; {@code then} runs in any case. */
     public void begin(ScrubPass scrubPass, Runnable then) {
         if (!isNeeded()) {

@@ -109,14 +109,6 @@ class SlowDeletionTest {
     }
 
     @Test
-    void replicaStaysOnItsShard() {
-        it.follow(2, 2);
-        assertThat(it.call(it.partition.departure()::isPossible)).isFalse();
-        finishDeletion();
-        assertThat(it.call(it.partition.departure()::isPossible)).isTrue();
-    }
-
-    @Test
     void stoppingBrokerDoesNotWait() {
         it.run(() -> it.partition.stop(() -> isReleased.set(true)));
         assertThat(isReleased).isTrue();

@@ -61,12 +61,6 @@ public final class LeaderTier {
         DamagedSegments remoteDamage();
     }
 
-    /**
-     * What a leader knows about the store. It goes along to another shard, so the epoch still has a single writer, which
-     * needs no listing to know what it has written.
-     */
-    public record RemoteState(RemotePartition objects, @Nullable RemoteLog log, long epochStartOffset) {}
-
     private final ShardTier shared;
     private final TopicIdPartition partition;
     private final RemotePartition objects;
@@ -99,31 +93,13 @@ public final class LeaderTier {
     /** @param epochStartOffset the first offset of this leader epoch */
     public LeaderTier(ShardTier shared, RemoteLocation location, int leaderEpoch, long epochStartOffset,
             Replica replica) {
-        this(shared, location.partition(), new RemoteState(
-                new RemotePartition(shared.store(), shared.writer(), location, leaderEpoch), null,
-                epochStartOffset), replica);
-    }
-
-    /** Continues after an instance that has ended while it {@linkplain #isIdle was idle}. */
-    public LeaderTier(ShardTier shared, TopicIdPartition partition, RemoteState state, Replica replica) {
         this.shared = shared;
-        this.partition = partition;
-        this.objects = state.objects();
-        this.remote = state.log();
+        this.partition = location.partition();
+        this.objects = new RemotePartition(shared.store(), shared.writer(), location, leaderEpoch);
         this.cleaner = new RemoteCleaner(shared, partition, objects);
         this.replica = replica;
         this.backoff = Transfers.backoff(shared.randomness());
-        this.epochStartOffset = state.epochStartOffset();
-    }
-
-    /** Returns whether no step is running, due to be repeated, or awaited by a request. */
-    public boolean isIdle() {
-        return !isWorking && problem == null && refusals == 0 && whenDeleted.isEmpty()
-                && !cleaner.isRunning();
-    }
-
-    public RemoteState state() {
-        return new RemoteState(objects, remote, epochStartOffset);
+        this.epochStartOffset = epochStartOffset;
     }
 
     /** What is in the store; null until it is known. */

@@ -35,10 +35,6 @@ final class RemoteCleaner {
         this.objects = objects;
     }
 
-    boolean isRunning() {
-        return running != null;
-    }
-
     /** Returns whether a compaction runs; begins one if it is due and no other one runs on the node. */
     boolean hasWork(RemoteLog log, LogConfig config, boolean mayBegin) {
         long nowMs = shared.clock().agreedMs();

@@ -48,8 +48,7 @@ public final class LocalDisks {
     private List<DiskReport.Replica> restoredReplicas(ShardReplicas shard) {
         MirrorsImage mirrors = broker.images().get().mirrors();
         return shard.partitions().stream()
-                .filter(each -> mirrors.isBeingRestored(each.id().topicId())
-                        && !each.departure().hasDeparted())
+                .filter(each -> mirrors.isBeingRestored(each.id().topicId()))
                 .map(each -> DiskReport.Replica.newBuilder().setTopic(each.id().topic())
                         .setPartition(each.id().partition()).setBytes(each.log().sizeInBytes())
                         .setEndOffset(each.log().logEndOffset()).build())

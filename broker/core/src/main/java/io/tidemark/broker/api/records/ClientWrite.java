@@ -47,7 +47,6 @@ final class ClientWrite implements IncomingWrite, WaitingWrites.Write {
 
     void arrivedAt(Partition replica) {
         partition = replica;
-        append.arrivedAt(replica);
     }
 
     /** Returns the replica that it has {@linkplain #arrivedAt arrived at}. One that has ended since refuses the append. */

@@ -5,7 +5,6 @@ import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.produce.BatchFrame;
 import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.replication.partition.Partition;
-import io.tidemark.replication.partition.ReplicaDeparture;
 import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
@@ -38,7 +37,6 @@ final class PartitionAppend implements ProduceListener {
     private ProduceResult produceResult = UNANSWERED;
     private List<BatchValidation.InvalidRecord> badRecords = List.of();
     private @Nullable TopicTraffic traffic;
-    private @Nullable ReplicaDeparture departure;
     private @Nullable InDoubtWrites inDoubt;
     private boolean requiresAllAcks;
 
@@ -66,12 +64,6 @@ final class PartitionAppend implements ProduceListener {
 
     private static ProduceResult result(BatchValidation.Invalid invalid, long logStartOffset) {
         return new ProduceResult(invalid.error(), invalid.why(), -1, -1, -1, logStartOffset);
-    }
-
-    /** Keeps the replica on its shard until this append is answered. Called there. */
-    void arrivedAt(Partition partition) {
-        departure = partition.departure();
-        departure.writeArrived();
     }
 
     /** Sets where the result is counted. Called on the partition's shard. */
@@ -185,8 +177,6 @@ final class PartitionAppend implements ProduceListener {
             if (acks() != ProduceRequest.ALL && result.error() == Errors.NONE)
                 traffic.acceptedWithWeakAcks(request.arrivedMs());
         }
-        if (departure != null)
-            departure.writeAnswered();
         request.countDown();
     }
 

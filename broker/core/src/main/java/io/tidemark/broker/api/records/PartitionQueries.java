@@ -74,24 +74,18 @@ final class PartitionQueries<Q, A> {
                     done.run();
                 });
         byShard.forEach((on, pending) -> on.shard().dispatch(
-                () -> pending.forEach(each -> run(replicas, on, each, operation, failed)),
+                () -> pending.forEach(each -> run(on, each, operation, failed)),
                 () -> pending
                         .forEach(each -> each.callback().accept(failed.apply(Errors.REQUEST_TIMED_OUT)))));
     }
 
-    private static <Q, T> void run(ReplicaHost replicas, ShardReplicas on, PendingQuery<Q, T> pending,
-            Operation<Q, T> operation,
+    private static <Q, T> void run(ShardReplicas on, PendingQuery<Q, T> pending, Operation<Q, T> operation,
             Function<Errors, T> failed) {
         switch (on.find(pending.partition())) {
             case ShardReplicas.PartitionLookup.Hosted hosted ->
                 operation.run(hosted.partition(), pending.query(), pending.callback());
-            case ShardReplicas.PartitionLookup.Unavailable unavailable -> {
-                ShardReplicas successor = replicas.migrations().successorOf(on, pending.partition());
-                if (successor == null)
-                    pending.callback().accept(failed.apply(unavailable.error()));
-                else
-                    successor.shard().execute(() -> run(replicas, successor, pending, operation, failed));
-            }
+            case ShardReplicas.PartitionLookup.Unavailable unavailable ->
+                pending.callback().accept(failed.apply(unavailable.error()));
         }
     }
 }

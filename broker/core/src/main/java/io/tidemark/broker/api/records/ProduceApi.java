@@ -11,7 +11,6 @@ import io.tidemark.broker.produce.SchemaValidation;
 import io.tidemark.broker.produce.SpareThreads;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
-import io.tidemark.broker.replica.ReplicaMigration;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.transactional.TransactionVerification;
 import io.tidemark.common.port.Clock;
@@ -50,9 +49,11 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
         for (ShardReplicas each : replicas.shards()) {
             Shard shard = each.shard();
             WaitingWrites waiting = new WaitingWrites(shard, clock);
-            paths.put(each, new WritePath(each, clock, waiting, new ParallelChecks(shard, threads, waiting, clock),
-                    new ValidatedAppends(schemas, schedules, waiting, clock),
-                    new TransactionalAppends(shard, verification), new InDoubtWrites(shard, clock, images, peers)));
+            paths.put(each,
+                    new WritePath(each, clock, waiting, new ParallelChecks(shard, threads, waiting, clock),
+                            new ValidatedAppends(schemas, schedules, waiting, clock),
+                            new TransactionalAppends(shard, verification),
+                            new InDoubtWrites(shard, clock, images, peers)));
         }
     }
 
@@ -92,10 +93,8 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             }
             if (append.risksDuplicate())
                 request.connection().markAsNonIdempotent();
-            ReplicaMigration migration = replicas.migrations().of(append.openTarget());
-            if (migration == null || !migration.defer(on -> pathOf(on).begin(append, request)))
-                byShard.computeIfAbsent(replicas.of(append.openTarget().topicPartition()),
-                        _ -> new ArrayList<>()).add(append);
+            byShard.computeIfAbsent(replicas.of(append.openTarget().topicPartition()), _ -> new ArrayList<>())
+                    .add(append);
         }
         byShard.forEach((on, writes) -> dispatch(on, writes, request));
     }
@@ -103,18 +102,15 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
     /** Returns a future that completes when no write waits for the answer of a new leader. Safe on any thread. */
     CompletableFuture<Void> whenDoubtsResolved() {
         return CompletableFuture.allOf(
-                paths.values().stream().map(each -> each.inDoubt().whenIdle()).toArray(CompletableFuture<?>[]::new));
+                paths.values().stream().map(each -> each.inDoubt().whenIdle())
+                        .toArray(CompletableFuture<?>[]::new));
     }
 
     private void dispatch(ShardReplicas on, List<PartitionAppend> writes,
             ApiRequest<ProduceRequestData> request) {
         request.connection().uses(on.shard());
-        WritePath path = pathOf(on);
+        WritePath path = Objects.requireNonNull(paths.get(on));
         on.shard().dispatch(() -> writes.forEach(each -> path.begin(each, request)), () -> writes
                 .forEach(each -> each.refuse(Errors.REQUEST_TIMED_OUT, "The broker is overloaded.")));
-    }
-
-    private WritePath pathOf(ShardReplicas on) {
-        return Objects.requireNonNull(paths.get(on));
     }
 }

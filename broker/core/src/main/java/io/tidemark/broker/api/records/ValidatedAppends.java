@@ -30,7 +30,8 @@ final class ValidatedAppends {
     private final Clock clock;
     private final WaitingWrites waiting;
 
-    ValidatedAppends(SchemaValidation schemas, ScheduleValidation schedules, WaitingWrites waiting, Clock clock) {
+    ValidatedAppends(SchemaValidation schemas, ScheduleValidation schedules, WaitingWrites waiting,
+            Clock clock) {
         this.schemas = schemas;
         this.schedules = schedules;
         this.waiting = waiting;

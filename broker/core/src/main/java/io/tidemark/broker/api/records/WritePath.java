@@ -84,16 +84,12 @@ final class WritePath {
             write.append().refuse(Errors.REQUEST_TIMED_OUT, null);
             return false;
         }
-        return switch (replicas.find(write.append().openTarget())) {
-            case PartitionLookup.Hosted(Partition partition) -> {
-                write.arrivedAt(partition);
-                yield true;
-            }
-            case PartitionLookup.Unavailable(Errors error) -> {
-                write.append().refuse(error, null);
-                yield false;
-            }
-        };
+        PartitionLookup lookup = replicas.find(write.append().openTarget());
+        switch (lookup) {
+            case PartitionLookup.Hosted(Partition partition) -> write.arrivedAt(partition);
+            case PartitionLookup.Unavailable(Errors error) -> write.append().refuse(error, null);
+        }
+        return lookup instanceof PartitionLookup.Hosted;
     }
 
     private static boolean passGate(ClientWrite write) {

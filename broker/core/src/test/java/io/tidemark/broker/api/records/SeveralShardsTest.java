@@ -7,21 +7,17 @@ import io.tidemark.broker.api.TestRequests;
 import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.broker.net.RawClient;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
@@ -34,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SeveralShardsTest {
 
     private static final int REQUESTS = 40;
-    private static final int BURST = 8;
 
     @TempDir
     private Path root;
@@ -78,33 +73,6 @@ class SeveralShardsTest {
             assertThat(countHints(broker, fetch(ids).setReplicaState(follower))).isOne();
             assertThat(countHints(broker, fetch(ids[0]).setReplicaState(follower))).isZero();
             assertThat(countHints(broker, fetch(ids))).isZero();
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1, -1})
-    void migrationsNeitherFailNorReorderAnything(int acks) throws Exception {
-        try (TestBroker broker = new TestBroker(root, "num.shards=3");
-                RawClient writer = broker.connect();
-                RawClient reader = broker.connect()) {
-            TopicIdPartition partition = new TopicIdPartition(broker.topic("t", 1), 0, "t");
-            short version = ApiKeys.PRODUCE.latestVersion(false);
-            for (int first = 0; first < REQUESTS * BURST; first += BURST) {
-                for (int i = 0; i < BURST; i++) {
-                    writer.send(broker.frame(ApiKeys.PRODUCE, version,
-                            numbered(partition.topicId(), acks, first + i)));
-                    if (i % 3 == 0)
-                        broker.migrate(partition);
-                }
-                for (long next = first; next < first + BURST;)
-                    next = readNumbered(broker, reader, partition, next);
-                for (int i = 0; i < BURST && acks != 0; i++) {
-                    ProduceResponseData response = broker.receive(writer, ApiKeys.PRODUCE, version);
-                    assertThat(response.responses().iterator().next().partitionResponses().getFirst()
-                            .baseOffset()).isEqualTo(first + i);
-                }
-            }
-            assertThat(broker.host.migrations().count()).isGreaterThan(1);
         }
     }
 
@@ -173,29 +141,6 @@ class SeveralShardsTest {
                         .isEqualTo(epoch < ids.length ? List.of(ids[epoch]) : List.of());
             }
         }
-    }
-
-    private static ApiMessage numbered(Uuid id, int acks, long number) {
-        return TestRequests.produce(acks, TestRequests.to("t", id, TestRequests.part(0,
-                MemoryRecords.withRecords(Compression.NONE,
-                        new SimpleRecord(ByteBuffer.allocate(Long.BYTES).putLong(number).array())))));
-    }
-
-    /** Fetches during a migration, and returns the next offset. */
-    private static long readNumbered(TestBroker broker, RawClient reader, TopicIdPartition partition,
-            long offset) throws Exception {
-        short version = ApiKeys.FETCH.latestVersion(false);
-        FetchRequestData request = fetch(partition.topicId()).setMinBytes(1 << 20).setMaxWaitMs(5);
-        request.topics().getFirst().partitions().getFirst().setFetchOffset(offset);
-        reader.send(broker.frame(ApiKeys.FETCH, version, request));
-        broker.migrate(partition);
-        FetchResponseData response = broker.receive(reader, ApiKeys.FETCH, version);
-        FetchResponseData.PartitionData data = response.responses().getFirst().partitions().getFirst();
-        assertThat(Errors.forCode(data.errorCode())).isEqualTo(Errors.NONE);
-        long next = offset;
-        for (var each : ((MemoryRecords) data.records()).records())
-            assertThat(each.value().getLong()).isEqualTo(next++);
-        return next;
     }
 
     private static long countHints(TestBroker broker, FetchRequestData request) throws Exception {

@@ -58,7 +58,7 @@ public final class TxnOffsetCommitApi
             TransactionVerification verification) {
         this.groups = groups;
         this.images = images;
-        this.verification = new OffsetVerification(verification, groups.migrations());
+        this.verification = verification;
     }
 
     @Override

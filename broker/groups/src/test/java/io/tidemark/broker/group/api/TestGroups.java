@@ -15,18 +15,13 @@ import org.jspecify.annotations.Nullable;
 final class TestGroups implements TestBroker.Feature {
     /** The result of the verification of TxnOffsetCommit requests. */
     final AtomicReference<Errors> verificationResult = new AtomicReference<>(Errors.NONE);
-    /** Runs once, during the next verification. */
-    final AtomicReference<Runnable> duringVerification = new AtomicReference<>(() -> {});
     private @Nullable GroupService service;
 
     @Override
     public List<ApiHandler<?, ?>> join(BrokerContext context) {
         service = new GroupService(context, new MemoryShareStates(),
-                (_, _, _, then) -> context.metadataShard().execute(() -> {
-                    Errors result = verificationResult.get();
-                    duringVerification.getAndSet(() -> {}).run();
-                    then.accept(result);
-                }));
+                (_, _, _, then) -> context.metadataShard()
+                        .execute(() -> then.accept(verificationResult.get())));
         return service.handlers();
     }
 

@@ -12,7 +12,6 @@ import io.tidemark.common.budget.StateKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -45,14 +44,12 @@ class TxnOffsetCommitApiTest {
     private final TestGroups groups = new TestGroups();
     private TestBroker broker;
     private Uuid topicId;
-    private TopicIdPartition offsets;
 
     @BeforeEach
     void start() throws Exception {
         broker = new TestBroker(root, groups, "num.shards=2");
         topicId = broker.topic("t", 1);
-        offsets = new TopicIdPartition(broker.topic(Topic.GROUP_METADATA_TOPIC_NAME, 1), 0,
-                Topic.GROUP_METADATA_TOPIC_NAME);
+        broker.topic(Topic.GROUP_METADATA_TOPIC_NAME, 1);
         Waits.until("the coordinator serves", () -> end(false) == Errors.NONE);
     }
 
@@ -110,19 +107,6 @@ class TxnOffsetCommitApiTest {
             assertThat(end(true)).isEqualTo(Errors.NONE);
             assertThat(fetch(group, true)).isEqualTo("NONE 77tx");
         }
-    }
-
-    @Test
-    void offsetsDoNotFollowAMarkerThatWaitsForAMigration() throws Exception {
-        groups.duringVerification.set(() -> {
-            broker.host.migrations().begin(offsets, 1 - broker.host.indexOf(offsets.topicPartition()));
-            groups.coordinators().endTransaction(0,
-                    new TransactionEnd(PRODUCER, (short) 0, false, 0, (short) 1), _ -> {});
-            groups.verificationResult.set(Errors.INVALID_TXN_STATE);
-        });
-
-        assertThat(commit(4, request("g", topicId, 0))).isEqualTo(Errors.INVALID_TXN_STATE);
-        assertThat(fetch("g", true)).isEqualTo("NONE -1");
     }
 
     @Test

@@ -32,10 +32,6 @@ public final class MirrorCopies {
                 .map(each -> new ShardCopies(new CopyContext(each, clock, connector, controller), replicas,
                         brokerId, traffic))
                 .toList();
-        replicas.migrations().addListener(partition -> {
-            if (images.get().mirrors().isReadOnly(partition.topicId()))
-                shards.forEach(each -> each.onMigrated(images));
-        });
     }
 
     /** Applies a change of the metadata. Called on the shard that applies it, after the replicas have got it. */

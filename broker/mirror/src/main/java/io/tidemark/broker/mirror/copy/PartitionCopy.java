@@ -83,11 +83,6 @@ final class PartitionCopy {
         return !isClosed && leader.isLeading();
     }
 
-    /** Returns whether the replica has migrated; a new copy continues on its shard. */
-    boolean hasDeparted() {
-        return leader.hasDeparted();
-    }
-
     /** Returns whether nothing has been copied since the log began. */
     boolean isUntouched() {
         return leader.log().nextOffset() == leader.bounds().getBaseOffset();
@@ -229,18 +224,17 @@ final class PartitionCopy {
                 .setPartition(partition().partition())
                 .setLeaderEpoch(assignment.leaderEpoch()).build();
         halt = null;
-        leader.awaitNextEpoch();
         reconnect();
     }
 
     // ---- appending
 
-    /** Returns 0 if more may be fetched; otherwise for how long the disk, followers or a migration have held it. */
+    /** Returns 0 if more may be fetched; otherwise for how long the disk or the followers have held it. */
     long heldMs() {
         haveReplicasAgreed = haveReplicasAgreed || leader.doReplicasAgree();
         // A follower may have these offsets from before a compaction, with the same epochs. It must truncate them first.
         boolean mayFetch = (haveReplicasAgreed || !isCompacted()) && leader.hasRoom()
-                && leader.log().highWatermark() >= lastAppendOffset && !leader.isLeaving();
+                && leader.log().highWatermark() >= lastAppendOffset;
         return mayFetch ? 0 : Math.max(1, clock.monotonicMs() - lastAppendMs);
     }
 

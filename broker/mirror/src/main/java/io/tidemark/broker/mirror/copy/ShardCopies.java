@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -51,14 +50,6 @@ final class ShardCopies {
     void onImage(ClusterImage image) {
         if (unread.getAndSet(image) == null)
             shard().schedule(IMAGE_DELAY_MS, this::readImage);
-    }
-
-    /** Assigns the partitions again, because one has migrated. Called on any thread. */
-    void onMigrated(Supplier<ClusterImage> images) {
-        shard().execute(() -> {
-            unread.compareAndSet(null, images.get());
-            readImage();
-        });
     }
 
     private void readImage() {

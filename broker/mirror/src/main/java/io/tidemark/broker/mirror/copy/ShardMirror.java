@@ -55,7 +55,6 @@ final class ShardMirror {
 
     private void tick() {
         timer = context.shard().schedule(TICK_MS, this::tick);
-        copies.values().removeIf(PartitionCopy::hasDeparted);
         if (copies.size() < assigned.size())
             assigned.stream().filter(each -> !copies.containsKey(each)).forEach(this::beginIfLeading);
         List<PartitionCopy> leading = leading();

@@ -82,7 +82,7 @@ public record LocalCopyLog(ReplicaHost host, TopicIdPartition id, int leaderEpoc
 
     private <T> T onShard(long delayMs, Function<Partition, T> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        shard().schedule(delayMs, () -> host.migrations().dispatch(id.topicPartition(), on -> {
+        shard().schedule(delayMs, () -> host.dispatch(id.topicPartition(), on -> {
             if (!(on.find(id) instanceof PartitionLookup.Hosted(Partition partition))
                     || !isCopying(partition)) {
                 result.completeExceptionally(new IOException("This broker no longer leads the copy."));

@@ -18,7 +18,7 @@ public final class ShardAffinity {
     static final long MIN_STAY_MS = 1_000;
     /**
      * The same after a retreat: the overloaded shard may look idle only because the connection has left. It doubles with
-     * each retreat. The first one is short, since a replica's migration may relieve that shard meanwhile.
+     * each retreat.
      */
     static final int FIRST_RETREAT_MS = 7_500;
     static final int MAX_RETREAT_MS = 60_000;

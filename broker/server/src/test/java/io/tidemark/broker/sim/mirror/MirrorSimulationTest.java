@@ -7,7 +7,6 @@ import io.tidemark.sim.Seeds;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLogging.class)
 class MirrorSimulationTest {
     private static final int SEEDS = 300;
-    private static final int SEEDS_WITH_MIGRATIONS = 20;
 
     /** Only one seed in some hundreds ends with a copy that differs from its source. */
     private static final List<Long> SEEDS_WITH_DIFFERENT_COPY = List.of(663L, 708L);
@@ -35,24 +33,6 @@ class MirrorSimulationTest {
             SEEDS_WITH_DIFFERENT_COPY.forEach(run::accept);
             assertThat(counts).containsOnlyKeys(Situation.values());
         }
-    }
-
-    @Test
-    void aCopyContinuesOnEachShardThatItMigratesTo() {
-        AtomicInteger copies = new AtomicInteger();
-        Seeds.forEach("mirrors", SEEDS_WITH_MIGRATIONS, 1_000,
-                seed -> MirrorWorld.withMigrations(seed, replica -> {
-                    if (replica.mirroring() != null)
-                        copies.incrementAndGet();
-                }).run());
-        System.err.println("migrations of copies: " + copies);
-        assertThat(copies).hasPositiveValue();
-    }
-
-    @Test
-    void aCopyCatchesUpOnTheShardWhereItStays() {
-        LongStream.range(0, SEEDS).filter(seed -> !MirrorSeed.of(seed).hasDeletions()).limit(4)
-                .forEach(seed -> assertThat(MirrorWorld.catchesUpAfterMigrations(seed)).isTrue());
     }
 
     @Test

@@ -1,12 +1,9 @@
 package io.tidemark.broker.sim.mirror;
 
 import io.tidemark.broker.sim.ClusterBroker;
-import io.tidemark.broker.sim.ClusterSeed;
-import io.tidemark.broker.sim.RandomShardChanges;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.replication.log.PartitionLog;
-import io.tidemark.replication.partition.Partition;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedNetwork;
 import io.tidemark.sim.SimulatedScheduler;
@@ -17,8 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -50,10 +45,6 @@ final class MirrorWorld {
     private int values = FIRST_VALUE;
 
     MirrorWorld(long number) {
-        this(number, UnaryOperator.identity());
-    }
-
-    private MirrorWorld(long number, UnaryOperator<ClusterSeed> clusters) {
         seed = MirrorSeed.of(number);
         scheduler = new SimulatedScheduler(number);
         random = new SeededRandomness(number).fork("two clusters");
@@ -61,28 +52,9 @@ final class MirrorWorld {
         clients = scheduler.shard("clients");
         faults = new MirrorFaults(this);
         ledgers = Stream.generate(BatchLedger::new).limit(seed.partitions()).toList();
-        first = new MirrorSite(this, "a", clusters.apply(seed.cluster(true)));
-        second = new MirrorSite(this, "b", clusters.apply(seed.cluster(false)));
+        first = new MirrorSite(this, "a", seed.cluster(true));
+        second = new MirrorSite(this, "b", seed.cluster(false));
         mirror = new MirrorOperator(this, first, second);
-    }
-
-    /** Creates clusters whose replicas keep changing their shards; passes on each that has arrived. */
-    static MirrorWorld withMigrations(long number, Consumer<Partition> onMigrated) {
-        MirrorWorld world = new MirrorWorld(number, cluster -> cluster.withShards(3));
-        RandomShardChanges.begin(world.first.cluster, onMigrated);
-        RandomShardChanges.begin(world.second.cluster, onMigrated);
-        return world;
-    }
-
-    /** Lets the copy migrate for a while without faults, and returns whether it catches up on its last shard. */
-    static boolean catchesUpAfterMigrations(long number) {
-        MirrorWorld world = new MirrorWorld(number, cluster -> cluster.withShards(3));
-        world.begin();
-        RandomShardChanges changes = RandomShardChanges.begin(world.second.cluster, _ -> {});
-        world.runFor(STALE_MS);
-        changes.stop();
-        world.runFor(MAX_FAULT_PAUSE_MS);
-        return world.settle();
     }
 
     /** Runs the seed, and returns how often each situation has occurred. */

@@ -5,8 +5,6 @@ import io.tidemark.replication.fetch.OffsetLookup;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
-import io.tidemark.replication.partition.ReplicaCompanion;
-import io.tidemark.replication.partition.ReplicaShard;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
@@ -22,8 +20,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log of a partition that this broker leads. Owned by its shard, and migrates with it. */
-final class LeaderLog implements SourceLog, PendingFetch, ReplicaCompanion {
+/** The log of a partition that this broker leads. Owned by its shard. */
+final class LeaderLog implements SourceLog, PendingFetch {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLog.class);
 
     /** How often to look for changes if the partition has too many readers to tell this one. */
@@ -38,10 +36,10 @@ final class LeaderLog implements SourceLog, PendingFetch, ReplicaCompanion {
     /** How long a lookup by time waits for records that are being loaded, downloaded or repaired. */
     private static final int LOOKUP_TIMEOUT_MS = 30_000;
 
-    private final ReplicaShard shard;
+    private final Shard shard;
     private final int leaderEpoch;
     private final ClusterMetadata cluster;
-    private Partition partition;
+    private final Partition partition;
     private Shard.Timer poll = () -> {};
     private Runnable listener = () -> {};
     private boolean isWatched;
@@ -51,7 +49,7 @@ final class LeaderLog implements SourceLog, PendingFetch, ReplicaCompanion {
     LeaderLog(Partition partition, int leaderEpoch, ClusterMetadata cluster) {
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
-        this.shard = partition.replicaShard();
+        this.shard = partition.shard();
         this.cluster = cluster;
     }
 
@@ -142,11 +140,7 @@ final class LeaderLog implements SourceLog, PendingFetch, ReplicaCompanion {
 
     @Override
     public void find(OffsetQuery query, Consumer<FoundOffset> callback) {
-        partition.departure().pin();
-        new OffsetLookup(partition.shard(), partition, query, LOOKUP_TIMEOUT_MS, found -> {
-            partition.departure().unpin();
-            callback.accept(found);
-        }).start();
+        new OffsetLookup(shard, partition, query, LOOKUP_TIMEOUT_MS, callback).start();
     }
 
     // ---- changes
@@ -154,7 +148,6 @@ final class LeaderLog implements SourceLog, PendingFetch, ReplicaCompanion {
     @Override
     public void listen(Runnable newListener) {
         listener = newListener;
-        shard.add(this);
         watch();
     }
 
@@ -167,25 +160,6 @@ final class LeaderLog implements SourceLog, PendingFetch, ReplicaCompanion {
                 listener.run();
                 watch();
             });
-    }
-
-    private void unwatch() {
-        poll.cancel();
-        if (isWatched)
-            partition.removePendingFetch(this);
-    }
-
-    @Override
-    public void leaving(Partition replica) {
-        unwatch();
-    }
-
-    /** Wakes the fetches that wait, which then find the new shard. */
-    @Override
-    public void arrived(Partition replica) {
-        partition = replica;
-        watch();
-        wake();
     }
 
     @Override
@@ -203,7 +177,8 @@ final class LeaderLog implements SourceLog, PendingFetch, ReplicaCompanion {
     @Override
     public void close() {
         isClosed = true;
-        shard.remove(this);
-        unwatch();
+        poll.cancel();
+        if (isWatched)
+            partition.removePendingFetch(this);
     }
 }

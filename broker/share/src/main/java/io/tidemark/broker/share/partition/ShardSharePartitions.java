@@ -1,6 +1,5 @@
 package io.tidemark.broker.share.partition;
 
-import io.tidemark.broker.replica.ReplicaMigrations;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.share.SharePartitionId;
@@ -8,9 +7,7 @@ import io.tidemark.common.metrics.ShardSlices;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.PartitionRegistration;
-import io.tidemark.replication.partition.CompanionTable;
 import io.tidemark.replication.partition.Partition;
-import io.tidemark.replication.partition.ReplicaShard;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -29,22 +25,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShardSharePartitions {
     private final ShardReplicas replicas;
-    private final ReplicaMigrations migrations;
     private final ClusterMetadata cluster;
-    private final Function<Shard, SharePartition.Ports> ports;
-    private final CompanionTable<SharePartitionId, SharePartition> table;
-    /** This shard's part of the table. */
-    private final Map<SharePartitionId, SharePartition> open;
+    private final SharePartition.Ports ports;
+    private final Map<SharePartitionId, SharePartition> open = new HashMap<>();
 
-    ShardSharePartitions(ShardReplicas replicas, ReplicaMigrations migrations, ClusterMetadata cluster,
-            Function<Shard, SharePartition.Ports> ports,
-            CompanionTable<SharePartitionId, SharePartition> table) {
+    ShardSharePartitions(ShardReplicas replicas, ClusterMetadata cluster, SharePartition.Ports ports) {
         this.replicas = replicas;
-        this.migrations = migrations;
         this.cluster = cluster;
         this.ports = ports;
-        this.table = table;
-        open = table.on(replicas.shard());
     }
 
     public Shard shard() {
@@ -79,20 +67,9 @@ public final class ShardSharePartitions {
         return taken;
     }
 
-    /**
-     * Returns what a session holds of some partitions. That is unknown while one migrates, since its acknowledgements wait.
-     *
-     * @param regroup as for {@link #awaitMore}
-     */
-    public SessionHoldings holdings(String groupId, long session, List<TopicIdPartition> partitions,
-            Runnable regroup) {
+    /** Returns what a session holds of some partitions. */
+    public SessionHoldings holdings(String groupId, long session, List<TopicIdPartition> partitions) {
         shard().requireOwner(this);
-        for (TopicIdPartition each : partitions) {
-            if (migrations.of(each) != null || hasLeft(each)) {
-                afterMigration(each, regroup);
-                return SessionHoldings.UNKNOWN;
-            }
-        }
         return partitions.stream().map(each -> open.get(key(groupId, each))).filter(Objects::nonNull)
                 .map(each -> each.holdings(session)).reduce(SessionHoldings.NONE, SessionHoldings::plus);
     }
@@ -114,19 +91,9 @@ public final class ShardSharePartitions {
             int bytes) {
         SharePartition partition = find(wanted, id);
         if (partition == null)
-            return hasLeft(id) ? null : TakenRecords.failed(errorOf(id));
+            return TakenRecords.failed(errorOf(id));
         TakenRecords taken = partition.take(wish, bytes);
         return taken == null && wanted.isLast() ? partition.obstacle() : taken;
-    }
-
-    private boolean hasLeft(TopicIdPartition id) {
-        return migrations.hasLeft(replicas, id.topicPartition());
-    }
-
-    private void afterMigration(TopicIdPartition id, Runnable task) {
-        migrations.afterMigration(id.topicPartition(), task, () -> {
-            // The shard is overloaded or closed; the fetch's timer ends the wait.
-        });
     }
 
     private Errors errorOf(TopicIdPartition id) {
@@ -150,11 +117,10 @@ public final class ShardSharePartitions {
         PartitionRegistration registration = source == null ? null : source.registration();
         if (source == null || registration == null || !source.isLeader())
             return null;
-        ReplicaShard owner = source.replicaShard();
         SharePartition created = new SharePartition(key,
-                new LeaderLog(source, registration.leaderEpoch(), cluster), ports.apply(owner),
-                () -> table.remove(owner, key));
-        table.put(owner, key, created);
+                new LeaderLog(source, registration.leaderEpoch(), cluster), ports,
+                () -> open.remove(key));
+        open.put(key, created);
         created.load();
         return created;
     }
@@ -163,20 +129,9 @@ public final class ShardSharePartitions {
         return new SharePartitionId(groupId, id.topicId(), id.partition());
     }
 
-    /**
-     * Runs a task once, when there may be more for a session that has got nothing; possibly several times.
-     *
-     * @param regroup runs on any shard if a partition has migrated, once its new shard can be asked
-     */
-    public void awaitMore(ShareFetchPart wanted, Runnable waiter, Runnable regroup) {
-        shard().requireOwner(this);
-        for (TopicIdPartition each : wanted.partitions()) {
-            SharePartition partition = open.get(key(wanted.groupId(), each));
-            if (partition != null)
-                partition.awaitMore(waiter);
-            else if (hasLeft(each))
-                afterMigration(each, regroup);
-        }
+    /** Runs a task once, when there may be more for a session that has got nothing; possibly several times. */
+    public void awaitMore(ShareFetchPart wanted, Runnable waiter) {
+        forEachOpen(wanted.groupId(), wanted.partitions(), each -> each.awaitMore(waiter));
     }
 
     /** Withdraws such a task. */

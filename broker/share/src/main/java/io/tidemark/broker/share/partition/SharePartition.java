@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  *      +--+ the state cannot be read now
  * </pre>
  *
- * <p>Owned by the shard of its ports, which follows the partition when that migrates.
+ * <p>Owned by the shard of its ports.
  */
 final class SharePartition {
     private static final Logger LOG = LoggerFactory.getLogger(SharePartition.class);

@@ -4,7 +4,6 @@ import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
-import io.tidemark.broker.replica.ReplicaMigrations;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.share.DeadLetters;
 import io.tidemark.broker.share.SharePartitionId;
@@ -16,7 +15,6 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
-import io.tidemark.replication.partition.CompanionTable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,12 +42,10 @@ public final class SharePartitions {
         this.host = host;
         this.images = images;
         configs = new ShareGroupConfigs(images, deadLetters);
-        CompanionTable<SharePartitionId, SharePartition> table = new CompanionTable<>();
         for (ShardReplicas each : host.shards())
-            byShard.put(each, new ShardSharePartitions(each, host.migrations(), images,
-                    shard -> new SharePartition.Ports(shard, clock, randomness, store, deadLetters, configs,
-                            budget, decoders),
-                    table));
+            byShard.put(each,
+                    new ShardSharePartitions(each, images, new SharePartition.Ports(each.shard(), clock,
+                            randomness, store, deadLetters, configs, budget, decoders)));
     }
 
     /** Returns a partition with its topic's name; null if this broker does not know it. */
@@ -84,7 +80,7 @@ public final class SharePartitions {
         return images.isReplacedWhileStuck();
     }
 
-    /** Returns the share partitions of the shard that owns a partition. That may change at any time. */
+    /** Returns the share partitions of the shard that owns a partition. */
     public ShardSharePartitions of(TopicIdPartition partition) {
         return of(host.of(partition.topicPartition()));
     }
@@ -93,9 +89,9 @@ public final class SharePartitions {
         return Objects.requireNonNull(byShard.get(replicas));
     }
 
-    /** Runs a task on the shard that owns a partition; see {@link ReplicaMigrations#dispatch}. */
+    /** Runs a task on the shard that owns a partition; see {@link ReplicaHost#dispatch}. */
     public void dispatch(TopicIdPartition partition, Consumer<ShardSharePartitions> task, Runnable rejected) {
-        host.migrations().dispatch(partition.topicPartition(), on -> task.accept(of(on)), rejected);
+        host.dispatch(partition.topicPartition(), on -> task.accept(of(on)), rejected);
     }
 
     /** Takes back what a session has of partitions, since it has ended or may not read them. */

@@ -50,15 +50,12 @@ public final class RunningShareFetch {
     private final Map<ShardSharePartitions, List<TopicIdPartition>> parts = new LinkedHashMap<>();
     private final Map<TopicIdPartition, TakenRecords> taken = new LinkedHashMap<>();
     private final Runnable waker = this::wake;
-    private final Runnable regrouper = this::regroup;
     private Runnable whenDone = () -> {};
     private Runnable watchers = () -> {};
     private Shard.Timer timer = () -> {};
     private State state = State.WAITING;
     private boolean isWoken;
     private boolean isLast;
-    /** Whether the next round must sort the partitions by their shards: at first, and after one has migrated. */
-    private boolean isUngrouped = true;
 
     /** Whether this round has found that the session holds no records. */
     private boolean allowsLastDelivery;
@@ -87,6 +84,8 @@ public final class RunningShareFetch {
 
     void begin(Runnable newWhenDone) {
         whenDone = newWhenDone;
+        for (TopicIdPartition each : wanted)
+            parts.computeIfAbsent(partitions.of(each), _ -> new ArrayList<>()).add(each);
         isLast = limits.maxWaitMs() <= 0 || wanted.isEmpty();
         if (!isLast)
             timer = shard.schedule(limits.maxWaitMs(), this::answerNow);
@@ -120,14 +119,6 @@ public final class RunningShareFetch {
         }
     }
 
-    /** Called on any shard. */
-    private void regroup() {
-        dispatch(() -> {
-            isUngrouped = true;
-            again();
-        });
-    }
-
     void again() {
         isWoken = true;
         if (state == State.WAITING)
@@ -151,20 +142,11 @@ public final class RunningShareFetch {
         state = State.ASKING;
         isWoken = false;
         allowsLastDelivery = false;
-        if (isUngrouped)
-            group();
         List<ShardSharePartitions> shards = List.copyOf(parts.keySet());
         if (session.expectsLastDelivery())
             collectHoldings(shards, 0, SessionHoldings.NONE);
         else
             ask(shards, 0, isLast);
-    }
-
-    private void group() {
-        isUngrouped = false;
-        parts.clear();
-        for (TopicIdPartition each : wanted)
-            parts.computeIfAbsent(partitions.of(each), _ -> new ArrayList<>()).add(each);
     }
 
     private void collectHoldings(List<ShardSharePartitions> shards, int index, SessionHoldings earlier) {
@@ -178,7 +160,7 @@ public final class RunningShareFetch {
         List<TopicIdPartition> ofShard = parts.getOrDefault(on, List.of());
         on.shard().dispatch(() -> {
             SessionHoldings all = earlier
-                    .plus(on.holdings(session.groupId(), session.id(), ofShard, regrouper));
+                    .plus(on.holdings(session.groupId(), session.id(), ofShard));
             shard.dispatch(() -> collectHoldings(shards, index + 1, all), () -> {
                 // The session's shard is closed.
             });
@@ -207,7 +189,7 @@ public final class RunningShareFetch {
         on.shard().dispatch(() -> {
             Map<TopicIdPartition, TakenRecords> found = on.take(part);
             if (found.isEmpty() && !isLastRound)
-                on.awaitMore(part, waker, regrouper);
+                on.awaitMore(part, waker);
             shard.dispatch(() -> found(found, shards, index, isLastRound), () -> {
                 // The session's shard is closed: the session's end releases the records.
             });

@@ -24,9 +24,8 @@ public final class ThreadKeys {
                     + "network and request threads. The number may differ between nodes and between starts.");
     public static final ConfigKey<Integer> SHARD_BALANCE_THRESHOLD_PERCENT = TABLE
             .count("shard.balance.threshold.percent", 50)
-            .between(0, 100).served().own()
-            .doc("A shard that uses more than this percentage of a core gives replicas to one that is much less busy. "
-                    + "With 100, each replica keeps its shard until the broker restarts.");
+            .between(0, 100).noEffect().own()
+            .doc("The load from which a shard gives replicas to another one. Each replica keeps its shard.");
     public static final ConfigKey<Integer> NUM_DISK_THREADS = TABLE.count("num.disk.threads", 1)
             .derived("twice `num.shards`, at least 4",
                     values -> Math.max(MIN_DEFAULT_DISK_THREADS,

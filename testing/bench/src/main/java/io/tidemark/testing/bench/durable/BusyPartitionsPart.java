@@ -38,7 +38,8 @@ public record BusyPartitionsPart(String name, Map<String, String> configs,
         try (TwoBuilds builds = new TwoBuilds(directory)) {
             Pair<LoadTopic> topics = builds.start(PARTITIONS, own, TwoBuilds.SHORT_RETENTION);
             for (int producers : PRODUCERS)
-                builds.measure(topics, 1, each -> each.produce(loadOf(producers).upToSeconds(TwoBuilds.WARM_UP_S)));
+                builds.measure(topics, 1,
+                        each -> each.produce(loadOf(producers).upToSeconds(TwoBuilds.WARM_UP_S)));
             double requestsPerS = Figures.median(measureRates(builds, topics, figures).getFirst(),
                     each -> each.baseline().requests() / each.baseline().seconds());
             for (int percent : percents) {
@@ -52,7 +53,8 @@ public record BusyPartitionsPart(String name, Map<String, String> configs,
     }
 
     /** Returns the rounds of each number of producers. The best rate of a build is the highest of their medians. */
-    private List<List<Pair<LoadReport>>> measureRates(TwoBuilds builds, Pair<LoadTopic> topics, Figures figures)
+    private List<List<Pair<LoadReport>>> measureRates(TwoBuilds builds, Pair<LoadTopic> topics,
+            Figures figures)
             throws Exception {
         List<List<Pair<LoadReport>>> all = new ArrayList<>();
         for (int producers : PRODUCERS) {
@@ -60,15 +62,18 @@ public record BusyPartitionsPart(String name, Map<String, String> configs,
                     each -> each.produce(loadOf(producers).upToSeconds(TwoBuilds.TURN_S / 2.0)));
             String key = name + "_" + producers + "_producers";
             figures.put(key + "_mb_per_s", TwoBuilds.RELEASE, rounds, each -> each.mbPerS(VALUE_BYTES));
-            figures.put(key + "_cpu_s_per_gb", TwoBuilds.RELEASE, rounds, each -> each.cpuSPerGb(VALUE_BYTES));
+            figures.put(key + "_cpu_s_per_gb", TwoBuilds.RELEASE, rounds,
+                    each -> each.cpuSPerGb(VALUE_BYTES));
             all.add(rounds);
         }
         figures.put(name + "_mb_per_s", TwoBuilds.RELEASE,
-                List.of(new Pair<>(bestRate(all, Pair::subject), bestRate(all, Pair::baseline))), each -> each);
+                List.of(new Pair<>(bestRate(all, Pair::subject), bestRate(all, Pair::baseline))),
+                each -> each);
         return all;
     }
 
-    private static double bestRate(List<List<Pair<LoadReport>>> all, Function<Pair<LoadReport>, LoadReport> build) {
+    private static double bestRate(List<List<Pair<LoadReport>>> all,
+            Function<Pair<LoadReport>, LoadReport> build) {
         return all.stream()
                 .mapToDouble(rounds -> Figures.median(rounds, each -> build.apply(each).mbPerS(VALUE_BYTES)))
                 .max().orElseThrow();

@@ -23,10 +23,10 @@ public record TailLimits(long memoryBytes, boolean isPooled, int backlogBytes, i
     private static final int MEMORY_ONE_IN = 8;
     private static final long MIN_MEMORY_BYTES = 4L << 20;
     private static final long MAX_MEMORY_BYTES = 512L << 20;
-    /** What one write of the journal can take. */
-    private static final int BACKLOG_BYTES = Frame.MAX_BYTES;
-    /** On a volume with 125 MB/s and 3,000 IOPS, a second copy of this much costs about as much as a sync of its own. */
-    private static final int IN_PLACE_BYTES = 64 << 10;
+    /** About four milliseconds of a volume with 125 MB/s. */
+    private static final int BACKLOG_BYTES = 512 << 10;
+    /** With 3,000 IOPS on that volume, a second copy of this much costs about as much as a sync of its own. */
+    private static final int IN_PLACE_BYTES = 48 << 10;
     private static final int MAX_SECTION_BYTES = 8 << 20;
     private static final int MAX_SECTIONS = 32;
     /** At most 2,000 writes a second, which leaves a third of such a volume's operations to the segments. */
@@ -65,8 +65,9 @@ public record TailLimits(long memoryBytes, boolean isPooled, int backlogBytes, i
 
     /** Returns the size of a section, so that a journal takes a small part of a small disk. */
     int sectionBytes(long diskBytes) {
-        return Math.clamp(Long.highestOneBit(diskBytes / JOURNAL_ONE_IN / maxSections),
-                ENTRIES_IN_SECTION * inPlaceBytes, maxSectionBytes);
+        int leastBytes = Integer.highestOneBit(2 * ENTRIES_IN_SECTION * inPlaceBytes - 1);
+        return Math.clamp(Long.highestOneBit(diskBytes / JOURNAL_ONE_IN / maxSections), leastBytes,
+                maxSectionBytes);
     }
 
     static long floorToBlock(long position) {

@@ -22,7 +22,8 @@ public final class SimulatedTails {
     public static final TailLimits TINY = new TailLimits(1 << 20, false, 12 << 10, 4 << 10, 32 << 10, 4, 0,
             2);
     /** The product's thresholds, with a tail and a journal that take little of the simulation's heap. */
-    public static final TailLimits USUAL = new TailLimits(8 << 20, false, 1 << 20, 64 << 10, 128 << 10, 4, 0,
+    public static final TailLimits USUAL = new TailLimits(8 << 20, false, 512 << 10, 48 << 10, 128 << 10, 4,
+            0,
             8);
 
     private SimulatedTails() {}

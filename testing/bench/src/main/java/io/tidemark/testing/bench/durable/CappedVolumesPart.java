@@ -28,8 +28,11 @@ public final class CappedVolumesPart implements Part {
     private static final int VALUE_BYTES = 1_024;
     private static final int LAG_S = Integer.getInteger("lag.seconds", 30);
     private static final int SLOW_SYNC_MS = 3;
+    /** With 320 KiB in flight for each partition, the time of a sync limits the rate. With four times that, the cap does. */
+    private static final ProduceLoad FEW_PRODUCERS = ProduceLoad.batches(VALUE_BYTES,
+            ProduceLoad.DEFAULT_BATCH_BYTES, 4);
     private static final ProduceLoad LOAD = ProduceLoad.batches(VALUE_BYTES, ProduceLoad.DEFAULT_BATCH_BYTES,
-            Integer.getInteger("producers", 4));
+            Integer.getInteger("producers", 16));
     private static final ProduceLoad SINGLE_RECORDS = ProduceLoad.singleRecords(100, PARTITIONS)
             .atRequestsPerS(200);
 
@@ -70,6 +73,8 @@ public final class CappedVolumesPart implements Part {
     /** The first turn fills the page cache of a build that does not sync, and leaves the backlog. */
     private static void measureRates(LoadTopic topic, Figures figures, String suffix) throws Exception {
         topic.produce(LOAD.upToSeconds(TwoBuilds.WARM_UP_S));
+        figures.put("capped_4_producers_mb_per_s" + suffix,
+                topic.produce(FEW_PRODUCERS.upToSeconds(TwoBuilds.TURN_S)).mbPerS(VALUE_BYTES));
         long[] backlog = topic.endOffsets();
         figures.put("capped_mb_per_s" + suffix, topic.produce(LOAD.upToSeconds(LAG_S)).mbPerS(VALUE_BYTES));
         LoadReport beside = topic.produceBesideConsumer(LOAD.upToSeconds(TwoBuilds.TURN_S), backlog);

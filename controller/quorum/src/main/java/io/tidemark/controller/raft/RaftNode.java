@@ -278,8 +278,11 @@ public final class RaftNode implements AutoCloseable {
             events.close();
             node.shutdown(null);
             // join() waits for the log's thread, which does not exist when the log could not be opened.
+            // JRaft's shutdown calls it too, on its pool.
             if (storage.logRefusal() == null)
                 node.join();
+            else
+                RaftRuntime.replaceThread();
             storage.close();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

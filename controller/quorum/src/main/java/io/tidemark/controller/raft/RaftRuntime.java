@@ -21,19 +21,26 @@ final class RaftRuntime {
     private static final int KEEP_ALIVE_SECONDS = 30;
     private static final String PROCESSORS = "jraft.available_processors";
 
+    private static final ThreadPoolExecutor CLOSURES;
+
     static {
         // JRaft sizes its pools by the number of processors; a controller commits only a few entries per second.
         if (System.getProperty(PROCESSORS) == null)
             System.setProperty(PROCESSORS, "1");
-        ThreadPoolExecutor closures = new ThreadPoolExecutor(CLOSURE_THREADS, CLOSURE_THREADS,
+        CLOSURES = new ThreadPoolExecutor(CLOSURE_THREADS, Integer.MAX_VALUE,
                 KEEP_ALIVE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(MAX_WAITING_CLOSURES),
                 new NamedThreadFactory("raft-closure-", true));
-        closures.allowCoreThreadTimeOut(true);
-        ThreadPoolsFactory.registerThreadPool(GROUP, closures);
+        CLOSURES.allowCoreThreadTimeOut(true);
+        ThreadPoolsFactory.registerThreadPool(GROUP, CLOSURES);
     }
 
     private RaftRuntime() {}
 
     /** Runs the static initializer at the first call. */
     static void prepare() {}
+
+    /** Makes up for a thread of the pool that will wait for ever, so that other nodes of this JVM do not starve. */
+    static void replaceThread() {
+        CLOSURES.setCorePoolSize(CLOSURES.getCorePoolSize() + 1);
+    }
 }

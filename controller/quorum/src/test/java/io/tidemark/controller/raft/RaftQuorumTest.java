@@ -453,6 +453,18 @@ class RaftQuorumTest {
                 .hasMessageContaining("Failed to open the raft log").hasMessageContaining("it is missing");
     }
 
+    @Test
+    @Timeout(30)
+    void refusedNodesLeaveTheThreadsForOthersInTheSameProcess() throws Exception {
+        Files.createDirectories(
+                directory(1).resolve(SegmentLogStorage.DIRECTORY_NAME).resolve("00000000000000000000.log"));
+        for (int i = 0; i < 3; i++)
+            assertThatThrownBy(() -> start(1)).isInstanceOf(RaftRefused.class);
+        Files.move(directory(1), directory(1).resolveSibling("refused"));
+        start(1);
+        commit("after the refusals");
+    }
+
     /** JRaft would treat it as a node that never voted, and it could vote twice in one term. */
     @Test
     void aNodeThatHasLostItsVotesIsRefused() throws Exception {

@@ -139,7 +139,7 @@ final class DirectoryAssignmentReporter {
         LOG.warn(
                 "This broker is electable for {} ({} in all), but has lost records of it; reporting the"
                         + " loss to the controllers. A partition with no other replica that is known to be"
-                        + " complete has no leader until you run kafka-leader-election.sh --election-type unclean.",
+                        + " complete has no leader until you run 'tidemark elect unclean'.",
                 unreported.getFirst(), unreported.size());
         DirectoryData nowhere = new DirectoryData().setId(ReplicaDirectories.LOST);
         unreported.stream().limit(MAX_REPLICAS).forEach(each -> add(image, nowhere, each));

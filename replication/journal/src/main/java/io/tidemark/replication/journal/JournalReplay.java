@@ -48,7 +48,7 @@ public final class JournalReplay {
         try (JournalScan scan = JournalScan.of(disk, directory)) {
             if (scan != null && isMarked)
                 replay(scan);
-            String problem = problemOf(scan, isMarked);
+            String problem = problemOf(scan, isMarked, Long.MAX_VALUE);
             JournalHeader header = scan == null ? null : scan.header();
             if (problem != null)
                 setAside(problem, recordLoss);
@@ -57,13 +57,36 @@ public final class JournalReplay {
         }
     }
 
-    private static @Nullable String problemOf(@Nullable JournalScan scan, boolean isMarked)
+    /**
+     * Returns why a replay would leave out records, or null. Changes nothing. A node may be writing behind the scan, so a
+     * frame counts as lost only if a second scan lacks it too.
+     */
+    public @Nullable String findProblem(boolean isMarked) throws IOException {
+        long written;
+        try (JournalScan scan = JournalScan.of(disk, directory)) {
+            String problem = problemOf(scan, isMarked, Long.MAX_VALUE);
+            if (problem == null || scan == null || scan.frames().isEmpty())
+                return problem;
+            written = scan.nextSequence();
+        }
+        try (JournalScan again = JournalScan.of(disk, directory)) {
+            return problemOf(again, isMarked, written);
+        }
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    private static @Nullable String problemOf(@Nullable JournalScan scan, boolean isMarked,
+            long belowSequence)
             throws IOException {
         if (scan == null)
             return isMarked ? "it is missing" : null;
         if (isMarked)
-            return scan.damage();
-        return scan.frames().isEmpty() ? null : "meta.properties was replaced or edited";
+            return scan.damageBelow(belowSequence);
+        return scan.frames().isEmpty() ? null
+                : "the directory was used without it, or meta.properties was edited";
     }
 
     private void replay(JournalScan scan) throws IOException {
@@ -111,8 +134,8 @@ public final class JournalReplay {
     }
 
     private void setAside(String problem, IoAction recordLoss) throws IOException {
-        LOG.error("Failed to replay all of {}: {}. The logs of this directory may lack their newest records,"
-                + " and will copy them from other replicas", path, problem);
+        LOG.error("Failed to replay all of {}: {}. The logs of this directory may lack recent records."
+                + " Those with other replicas will copy them", path, problem);
         recordLoss.run();
         if (disk.exists(path)) {
             disk.rename(path, directory.resolve(JournalHeader.FILE_NAME + DAMAGED));

@@ -94,15 +94,19 @@ final class JournalScan implements AutoCloseable {
                 : frames.getLast().sequence + 1;
     }
 
-    /** Returns why acknowledged frames may be missing, or null. */
+    /** Returns why acknowledged frames below a sequence number may be missing, or null. */
     @Nullable
-    String damage() throws IOException {
+    String damageBelow(long sequence) throws IOException {
         if (header == null)
             return "its header is damaged";
         if (header.isInUse() && file.size() < header.positionOf(header.sections()))
             return "it was truncated";
-        long missing = nextSequence() - header.firstSequence() - frames.size();
-        return missing == 0 ? null : missing + " of its frames are damaged";
+        // A running node may have recycled sections during the scan.
+        long from = Objects.requireNonNullElse(JournalHeader.read(file), header).firstSequence();
+        long to = Math.min(sequence, nextSequence());
+        long missing = to - from
+                - frames.stream().filter(each -> each.sequence >= from && each.sequence < to).count();
+        return missing <= 0 ? null : "damage has destroyed " + missing + " of its frames";
     }
 
     /** Returns the entries of a frame, which are valid until the next call; none if a running node has recycled it. */

@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  * they do not know. Stateless; blocks.
  */
 final class JournalMark {
-    static final String SUFFIX = "-with-journal";
+    /** Those programs quote the version when they refuse it, and advise to restore the file. */
+    static final String SUFFIX = "-with-journal-do-not-edit-but-start-and-stop-the-newer-release";
 
     private static final Pattern VERSION = Pattern.compile("^(version=.*?)(" + SUFFIX + ")?$",
             Pattern.MULTILINE);

@@ -2,6 +2,7 @@ package io.tidemark.replication.directory;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.journal.JournalReplay;
 import io.tidemark.replication.journal.JournaledView;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,6 +25,16 @@ public record LogDirectoryView(Disk disk, Path path) {
     /** Returns the disk as the next start will see it, with the records that only the directory's journal has. */
     public Disk withJournal() throws IOException {
         return JournalMark.isSet(disk, path) ? JournaledView.of(disk, path) : disk;
+    }
+
+    /** Fails if the next start cannot restore all records that the journal should have. */
+    public void checkJournal() throws IOException, CorruptStateFileException {
+        JournalReplay replay = new JournalReplay(disk, path);
+        String problem = replay.findProblem(JournalMark.isSet(disk, path));
+        if (problem != null)
+            throw new CorruptStateFileException(replay.path(),
+                    problem + ", so the logs may lack recent records. Only an intact copy that is put back before the"
+                            + " next start restores them");
     }
 
     /** Whether the last node that used the directory shut down cleanly, and none uses it since. */

@@ -73,6 +73,11 @@ public record LogTree(@Nullable Path path, boolean stoppedCleanly, List<Partitio
             }
             LogDirectoryView view = new LogDirectoryView(disk, root);
             Disk withJournal = view.withJournal();
+            try {
+                view.checkJournal();
+            } catch (CorruptStateFileException e) {
+                damage.add(Finding.of(e));
+            }
             boolean clean = read(view::wasStoppedCleanly, false);
             Map<TopicPartition, Long> starts = read(view::logStartOffsets, Map.of());
             Map<TopicPartition, Long> recovery = read(view::recoveryPoints, Map.of());

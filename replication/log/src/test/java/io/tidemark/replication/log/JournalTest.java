@@ -8,6 +8,7 @@ import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.IoAction;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.directory.MetaProperties;
+import io.tidemark.replication.inspect.Finding;
 import io.tidemark.replication.inspect.LogTree;
 import io.tidemark.replication.journal.WriterCounts;
 import io.tidemark.replication.record.LogRead;
@@ -35,6 +36,7 @@ class JournalTest {
     private static final Path META = JournaledNode.DATA.resolve(MetaProperties.FILE_NAME);
     private static final Path SEGMENT = JournaledNode.DATA.resolve("t-0/00000000000000000000.log");
     private static final LogConfig SYNCED = LogConfig.DEFAULT.with(LogConfig.Flushing.ALWAYS);
+    private static final String MARK = "-with-journal-do-not-edit-but-start-and-stop-the-newer-release";
     private static final int BLOCK = Disk.DIRECT_BLOCK_BYTES;
     private static final int FIRST_FRAME_AT = 2 * BLOCK;
 
@@ -80,6 +82,10 @@ class JournalTest {
     private long endAfterStart() {
         node = newNode();
         return Objects.requireNonNull(node.store.log(JournaledNode.partition(0))).logEndOffset();
+    }
+
+    private List<Path> damageOffline() throws IOException {
+        return LogTree.of(disk, JournaledNode.DATA).damage().stream().map(Finding::file).toList();
     }
 
     private String version() throws Exception {
@@ -215,6 +221,7 @@ class JournalTest {
         appendJournaled(3);
         losePower();
         disk.flipBit(JOURNAL, 8L * (FIRST_FRAME_AT + 30));
+        assertThat(damageOffline()).containsExactly(JOURNAL);
         node = newNode();
         assertThat(node.store.lostLogs()).containsOnly(JournaledNode.partition(0),
                 JournaledNode.partition(1));
@@ -230,6 +237,7 @@ class JournalTest {
         long lastAt = FIRST_FRAME_AT + node.writer().counts().journalBytes() - BLOCK;
         losePower();
         disk.flipBit(JOURNAL, 8 * (lastAt + 30));
+        assertThat(damageOffline()).isEmpty();
         assertThat(endAfterStart()).isEqualTo(4);
         assertThat(node.store.lostLogs()).isEmpty();
     }
@@ -264,6 +272,7 @@ class JournalTest {
             disk.delete(JOURNAL);
         else
             disk.truncateExternally(JOURNAL, size);
+        assertThat(damageOffline()).containsExactly(JOURNAL);
         assertThat(newNode().store.lostLogs()).containsOnly(JournaledNode.partition(0));
     }
 
@@ -289,10 +298,10 @@ class JournalTest {
     @Test
     void theVersionOfTheDirectoryIsUnknownToEarlierReleasesUntilACleanStop() throws Exception {
         appendJournaled(1);
-        assertThat(version()).isEqualTo("version=1-with-journal");
+        assertThat(version()).isEqualTo("version=1" + MARK);
         Objects.requireNonNull(MetaProperties.read(disk, JournaledNode.DATA)).withDirectoryId(new Uuid(5, 5))
                 .write(disk, JournaledNode.DATA);
-        assertThat(version()).isEqualTo("version=1-with-journal");
+        assertThat(version()).isEqualTo("version=1" + MARK);
 
         node.store.closeCleanly(1);
         losePower();
@@ -307,7 +316,8 @@ class JournalTest {
         appendJournaled(3);
         losePower();
         AtomicFile meta = new AtomicFile(disk, META);
-        meta.write(Objects.requireNonNull(meta.readText(1_000)).replace("-with-journal", ""));
+        meta.write(Objects.requireNonNull(meta.readText(1_000)).replace(MARK, ""));
+        assertThat(damageOffline()).containsExactly(JOURNAL);
         assertThat(endAfterStart()).isEqualTo(2);
         assertThat(node.store.lostLogs()).containsOnly(JournaledNode.partition(0));
     }

@@ -88,7 +88,7 @@ final class LossFindings {
                             + partitions()
                             + ".",
                     "They are copied back if another replica has them, so start all brokers. If none has, put the "
-                            + "files back while the broker is stopped, or give the records up with 'tidemark elect "
+                            + "segments back while the broker is stopped, or give the records up with 'tidemark elect "
                             + "unclean'.");
             case RESTORED -> finding("replicaRestored", Severity.NOTICE,
                     "Records were missing on " + Wording.named("broker", brokers)

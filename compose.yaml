@@ -14,7 +14,7 @@ services:
       context: .
       dockerfile: deploy/Dockerfile
       args:
-        BUILD_IMAGE: ${TIDEMARK_BUILD_IMAGE:-maven:3.9-eclipse-temurin-25}
+        BUILD_IMAGE: ${TIDEMARK_BUILD_IMAGE:-maven:3.10-eclipse-temurin-25}
 
   tidemark-2:
     extends: {file: deploy/docker-compose.yml, service: tidemark-2}

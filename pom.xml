@@ -94,8 +94,8 @@
     <!-- The one that kafka-clients asks for. -->
     <zstd.version>1.5.7-17</zstd.version>
     <!-- Newer than kafka-clients and protobuf-java-util ask for: they parse untrusted input. -->
-    <lz4.version>1.16.0</lz4.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <lz4.version>1.17.1</lz4.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <gson.version>2.15.0</gson.version>
     <protobuf.version>4.37.1</protobuf.version>
     <!-- The code of protoc 4.37 falls through switch cases, which -Xlint refuses; older code works with a newer runtime. -->
@@ -115,7 +115,7 @@
     <logback.version>1.6.10</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jte.version>3.2.5</jte.version>
-    <htmx.version>2.0.10</htmx.version>
+    <htmx.version>2.0.11</htmx.version>
     <uplot.version>1.6.30</uplot.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>2.23.1</jackson.version>
@@ -125,8 +125,8 @@
     <wire.version>7.2.2</wire.version>
     <common-protos.version>2.85.0</common-protos.version>
     <jose4j.version>0.9.7</jose4j.version>
-    <awssdk.version>2.59.7</awssdk.version>
-    <s3proxy.version>4.1.0</s3proxy.version>
+    <awssdk.version>2.61.10</awssdk.version>
+    <s3proxy.version>4.4.0</s3proxy.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <junit.version>6.1.3</junit.version>
@@ -137,7 +137,7 @@
     <kerby.version>2.1.2</kerby.version>
     <jazzer.version>0.30.0</jazzer.version>
     <archunit.version>1.5.1</archunit.version>
-    <jacoco.version>0.8.14</jacoco.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <error-prone.version>2.50.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
   </properties>
@@ -489,15 +489,36 @@
           <!-- protoc itself comes from the registry too, as a program for this machine. -->
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
           <configuration>
-            <protocVersion>${protoc.version}</protocVersion>
+            <protoc>${protoc.version}</protoc>
             <cleanOutputDirectories>true</cleanOutputDirectories>
           </configuration>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>Tidemark needs Maven 3.10 or newer: install it from https://maven.apache.org.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -511,7 +532,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <executions>
           <execution>
             <id>default-test</id>

@@ -26,8 +26,8 @@ need_jdk() {
 
 # run_maven ARGUMENT...: runs Maven on the whole project, on the JDK that need_jdk found.
 run_maven() {
-  command -v mvn > /dev/null || die "needs Maven 3.8 or newer: install it (for example with" \
-    "\"apt-get install maven\" or \"brew install maven\", or from https://maven.apache.org) so that mvn is on the PATH."
+  command -v mvn > /dev/null || die "needs Maven 3.10 or newer: install it (for example with" \
+    "\"brew install maven\", or from https://maven.apache.org) so that mvn is on the PATH."
   need_jdk
   # Maven itself warns about its own libraries on a new Java; .mvn/jvm.config has the rest of its flags.
   local quiet="--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  MirrorMaker 2, for the test of the migration, in the manner of kafka-peer. It is apart from that, since
-  connect-mirror 4.4.0 is not available, and 4.3.1 does not run on the libraries of 4.4.0.
+  MirrorMaker 2, for the test of the migration, in the manner of kafka-peer. It is apart from that, so that
+  Kafka's nodes run without the libraries of Connect.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -15,7 +15,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-mirror</artifactId>
-      <version>4.3.1</version>
+      <version>4.4.0</version>
     </dependency>
   </dependencies>
   <build>

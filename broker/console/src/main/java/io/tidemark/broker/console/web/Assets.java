@@ -17,7 +17,7 @@ final class Assets {
     private static final Map<String, String> TYPES = Map.of("css", "text/css", "js", "text/javascript", "svg",
             "image/svg+xml");
     private static final Map<String, String> LIBRARIES = Map.of( //
-            "htmx.js", "htmx.org/2.0.10/dist/htmx.min.js", //
+            "htmx.js", "htmx.org/2.0.11/dist/htmx.min.js", //
             "uplot.js", "uplot/1.6.30/dist/uPlot.iife.min.js", //
             "uplot.css", "uplot/1.6.30/dist/uPlot.min.css");
 

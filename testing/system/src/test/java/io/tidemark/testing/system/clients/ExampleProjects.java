@@ -85,11 +85,8 @@ final class ExampleProjects {
         }
     }
 
-    /** The library needs a newer Node.js than many systems have. */
     private Programs node() throws IOException, InterruptedException, NotInstalled {
-        Path runtime = installations.conda("nodejs", List.of("nodejs=24"));
-        Command node = Command.in(installations.npm("node-example", copyFiles("node")),
-                runtime.resolve("bin/node").toString());
+        Command node = Command.in(installations.npm("node-example", copyFiles("node")), "node");
         return new Programs(node.with("producer.js"), node.with("consumer.js"));
     }
 

@@ -157,11 +157,12 @@ final class ObstructedBroker implements AutoCloseable {
     }
 
     private void start() throws InterruptedException {
+        List<MetadataRecord> topicsAndAcls = topicsAndAcls(); // writes logs, which a shard may not wait for
         CompletableFuture.runAsync(() -> {
             ClusterDelta registered = ClusterImage.EMPTY.replay(cluster(), 1);
             services.onDelta(registered);
             services.onRegistered(epochOf(SELF));
-            services.onDelta(registered.after().replay(topicsAndAcls(), 2));
+            services.onDelta(registered.after().replay(topicsAndAcls, 2));
         }, shards.shard(0)).join();
         Waits.until("the logs are opened and read", this::isIdle);
     }

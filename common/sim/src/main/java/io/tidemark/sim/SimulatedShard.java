@@ -58,7 +58,7 @@ public final class SimulatedShard implements Shard {
         return scheduleNanos(TimeUnit.MILLISECONDS.toNanos(Math.max(0, delayMs)), task);
     }
 
-    Timer scheduleNanos(long delayNanos, Runnable task) {
+    public Timer scheduleNanos(long delayNanos, Runnable task) {
         scheduler.requireOwnThread();
         return scheduler.startTimer(this, delayNanos, task);
     }

@@ -131,7 +131,7 @@ public final class ClusterBroker {
             Executor io = process.pool(name + " io", IO_THREADS, MAX_WAITING_IO, world.seed.ioDelayMs());
             long diskRate = world.clients.diskBytesPerSecond(id);
             ratedDirectory = diskRate == 0 ? null
-                    : new RatedLogDirectory(disk, DATA, diskRate, process, world.scheduler.clock());
+                    : new RatedLogDirectory(disk, DATA, diskRate, process, world.scheduler);
             store = ratedDirectory == null ? openLogs()
                     : ratedDirectory.openLogs(id, shards, random, world.faults, OPEN_SEGMENTS);
             contact = new ControllerContact(world.scheduler.clock(), world.controller.sessionMs(),

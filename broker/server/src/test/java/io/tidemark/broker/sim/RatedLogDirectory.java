@@ -13,6 +13,7 @@ import io.tidemark.sim.RatedDisk;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedProcess;
+import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,12 +26,13 @@ public final class RatedLogDirectory {
     private final DiskThreads threads;
 
     RatedLogDirectory(SimulatedDisk disk, Path path, long bytesPerSecond, SimulatedProcess process,
-            Clock clock) {
+            SimulatedScheduler scheduler) {
         this.path = path;
-        this.clock = clock;
+        clock = scheduler.clock();
         device = new RatedDisk(disk, bytesPerSecond, process, clock);
-        threads = (name, count, maxWaiting) -> name.endsWith("write-back") ? device.threads()
-                : process.pool(name, count, maxWaiting, 0);
+        threads = SimulatedTails.threads(process, scheduler,
+                (name, count, maxWaiting) -> name.endsWith("write-back") ? device.threads()
+                        : process.pool(name, count, maxWaiting, 0));
     }
 
     LogStore openLogs(int brokerId, List<SimulatedShard> shards, SeededRandomness random, FaultHandler faults,

@@ -1,10 +1,8 @@
 package io.tidemark.common.disk;
 
 import io.tidemark.common.port.FaultHandler;
-import io.tidemark.common.system.BoundedPool;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.LockSupport;
 
 /** Creates the threads of a log directory and lets them wait, so that a simulation can replace both. */
 public interface DiskThreads {
@@ -12,17 +10,13 @@ public interface DiskThreads {
     Executor pool(String name, int threads, int maxWaiting);
 
     /** Blocks until the work of another thread has ended, however long it takes. */
-    default void await(CompletableFuture<Void> work) {
-        work.join();
-    }
+    void await(CompletableFuture<Void> work);
 
     /** Blocks for about this time. */
-    default void pause(long nanos) {
-        LockSupport.parkNanos(nanos);
-    }
+    void pause(long nanos);
 
     /** Returns threads of the operating system. */
     static DiskThreads of(FaultHandler faults) {
-        return (name, threads, maxWaiting) -> new BoundedPool(name, threads, maxWaiting, faults);
+        return new SystemDiskThreads(faults);
     }
 }

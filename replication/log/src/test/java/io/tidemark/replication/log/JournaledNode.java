@@ -86,9 +86,14 @@ final class JournaledNode {
     JournaledNode(SimulatedScheduler scheduler, Disk disk, SeededRandomness random, LogConfig config,
             TailLimits limits,
             int maxDelayMs) {
+        this(scheduler, disk, random, config, limits, maxDelayMs, scheduler.process("node"));
+    }
+
+    JournaledNode(SimulatedScheduler scheduler, Disk disk, SeededRandomness random, LogConfig config,
+            TailLimits limits, int maxDelayMs, SimulatedProcess process) {
         this.scheduler = scheduler;
         this.random = random;
-        process = scheduler.process("node");
+        this.process = process;
         shard = process.shard("shard");
         io = process.pool("io", 2, 1_000, maxDelayMs);
         tails = SimulatedTails.on(disk, List.of(DATA), List.of(shard), limits, scheduler.clock(), random,

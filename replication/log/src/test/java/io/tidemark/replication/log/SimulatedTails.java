@@ -11,10 +11,12 @@ import io.tidemark.replication.journal.TailDisk;
 import io.tidemark.replication.journal.TailLimits;
 import io.tidemark.sim.SimulatedProcess;
 import io.tidemark.sim.SimulatedScheduler;
+import io.tidemark.sim.SimulatedShard;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /** Puts the product's tails and journal on a simulated disk. */
 public final class SimulatedTails {
@@ -23,23 +25,44 @@ public final class SimulatedTails {
             2);
     /** The product's thresholds, with a tail and a journal that take little of the simulation's heap. */
     public static final TailLimits USUAL = new TailLimits(8 << 20, false, 512 << 10, 48 << 10, 128 << 10, 4,
-            0,
-            8);
+            500_000, 8);
 
     private SimulatedTails() {}
 
     /** Returns threads whose tasks take up to so many milliseconds, and block by suspending their task. */
     public static DiskThreads threads(SimulatedProcess process, SimulatedScheduler scheduler,
             long maxDelayMs) {
+        return threads(process, scheduler,
+                (name, threads, maxWaiting) -> process.pool(process + " " + name, threads, maxWaiting,
+                        maxDelayMs));
+    }
+
+    /** As {@link DiskThreads#pool}. */
+    public interface Pools {
+        Executor create(String name, int threads, int maxWaiting);
+    }
+
+    public static DiskThreads threads(SimulatedProcess process, SimulatedScheduler scheduler, Pools pools) {
         return new DiskThreads() {
+            private @Nullable SimulatedShard timers;
+
             @Override
             public Executor pool(String name, int threads, int maxWaiting) {
-                return process.pool(process + " " + name, threads, maxWaiting, maxDelayMs);
+                return pools.create(name, threads, maxWaiting);
             }
 
             @Override
             public void await(CompletableFuture<Void> work) {
                 scheduler.await(work);
+            }
+
+            @Override
+            public void pause(long nanos) {
+                CompletableFuture<Void> end = new CompletableFuture<>();
+                if (timers == null)
+                    timers = process.shard("pauses");
+                timers.scheduleNanos(nanos, () -> end.complete(null));
+                await(end);
             }
         };
     }

@@ -35,7 +35,9 @@ final class Md5Signing implements AwsV4AuthScheme, AwsV4HttpSigner {
 
     @Override
     public SignedRequest sign(SignRequest<? extends AwsCredentialsIdentity> request) {
-        if (request.request().firstMatchingHeader("Content-MD5").isEmpty())
+        // The signer also computes the checksum that some operations require, and needs the body for that.
+        if (request.request().firstMatchingHeader("Content-MD5").isEmpty()
+                || request.property(CHECKSUM_ALGORITHM) != null)
             return standard.signer().sign(request);
         SignedRequest headers = standard.signer()
                 .sign(request.toBuilder().payload(null).putProperty(PAYLOAD_SIGNING_ENABLED, false).build());

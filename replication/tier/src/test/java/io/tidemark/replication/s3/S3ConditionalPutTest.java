@@ -54,9 +54,13 @@ class S3ConditionalPutTest {
     }
 
     @Test
-    void anExpiredTokenDoesNotDropTheCondition() {
-        assertThatThrownBy(() -> requestsFor(ABSENT, Response.error(400, "ExpiredToken"), STORED))
-                .hasMessageContaining("ExpiredToken");
+    void anExpiredTokenDoesNotDropTheCondition() throws IOException {
+        try (ScriptedServer server = new ScriptedServer(ABSENT, Response.error(400, "ExpiredToken"));
+                ObjectStore store = storeAt(server)) {
+            assertThatThrownBy(() -> store.putIfAbsent("a", Contents.of(ByteBuffer.allocate(1))))
+                    .hasMessageContaining("ExpiredToken");
+            assertThat(server.plainPuts()).isZero();
+        }
     }
 
     @Test

@@ -143,8 +143,7 @@ class S3StoreFaultTest {
             assertSentence(() -> store.put("a", CONTENT), sentence);
             assertSentence(() -> store.read("a", 0, 1), sentence);
             assertSentence(() -> store.list("", each -> {}), sentence);
-            assertThatThrownBy(() -> store.delete(List.of("a"))).isInstanceOf(IOException.class)
-                    .hasMessageContaining("NoSuchBucket");
+            assertSentence(() -> store.delete(List.of("a")), sentence);
         }
     }
 

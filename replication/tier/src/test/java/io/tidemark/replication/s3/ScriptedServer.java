@@ -49,6 +49,7 @@ final class ScriptedServer implements AutoCloseable {
     private final List<Response> responses;
     private final AtomicInteger requests = new AtomicInteger();
     private final AtomicInteger expectations = new AtomicInteger();
+    private final AtomicInteger plainPuts = new AtomicInteger();
     private final HttpServer server;
     private volatile String lastAuthorization = "";
     private volatile boolean readsBodies = true;
@@ -73,6 +74,9 @@ final class ScriptedServer implements AutoCloseable {
         lastAuthorization = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
         if (exchange.getRequestHeaders().containsKey("Expect"))
             expectations.incrementAndGet();
+        if (exchange.getRequestMethod().equals("PUT")
+                && !exchange.getRequestHeaders().containsKey("If-None-Match"))
+            plainPuts.incrementAndGet();
         if (readsBodies)
             exchange.getRequestBody().readAllBytes();
         byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
@@ -94,6 +98,11 @@ final class ScriptedServer implements AutoCloseable {
     /** How many requests had the header {@code Expect}. */
     int expectations() {
         return expectations.get();
+    }
+
+    /** How many uploads had no condition. */
+    int plainPuts() {
+        return plainPuts.get();
     }
 
     int requests() {

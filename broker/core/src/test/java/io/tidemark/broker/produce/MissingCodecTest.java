@@ -15,8 +15,7 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /** Checks batches in a class loader without the codecs' native libraries, as on a node whose {@code /tmp} is read-only. */
 class MissingCodecTest {
@@ -39,10 +38,20 @@ class MissingCodecTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"snappy", "zstd"})
+    @Test
+    void aZstdBatchIsRefused() throws Exception {
+        assertThat(checkTwice("zstd"))
+                .allSatisfy(result -> assertThat(result).contains("INVALID_RECORD", "(zstd)"));
+    }
+
+    @Test
+    void aSnappyBatchIsReadInJava() throws Exception {
+        assertThat(checkTwice("snappy")).allSatisfy(result -> assertThat(result).startsWith("Valid"));
+    }
+
+    /** A library fails differently when it is first loaded and afterwards. */
     @SuppressWarnings("unchecked") // It is an IsolatedCheck.
-    void theBatchIsRefused(String codec) throws Exception {
+    private static List<String> checkTwice(String codec) throws Exception {
         ByteBuffer batch = MemoryRecords
                 .withRecords(Compression.of(codec).build(), new SimpleRecord(0, new byte[10])).buffer();
         List<URL> path = new ArrayList<>();
@@ -52,9 +61,7 @@ class MissingCodecTest {
         try (URLClassLoader loader = new WithoutLibraries(path)) {
             var check = (Function<ByteBuffer, String>) loader.loadClass(IsolatedCheck.class.getName())
                     .getConstructor().newInstance();
-            // A library fails differently when it is first loaded and afterwards.
-            for (int i = 0; i < 2; i++)
-                assertThat(check.apply(batch.duplicate())).contains("INVALID_RECORD", "(" + codec + ")");
+            return List.of(check.apply(batch.duplicate()), check.apply(batch.duplicate()));
         }
     }
 }

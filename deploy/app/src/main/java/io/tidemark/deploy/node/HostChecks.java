@@ -27,8 +27,8 @@ record HostChecks(Properties system, boolean isService) {
     List<String> warnings(List<Path> directories) {
         return Stream.concat(
                 directories.stream().flatMap(each -> Stream.of(temporaryData(each), otherOwner(each))),
-                Stream.of(unloadableCodec("zstd", "ZstdTempFolder", "ZstdNativePath"),
-                        unloadableCodec("snappy", "org.xerial.snappy.tempdir",
+                Stream.of(unloadableCodec("zstd will be refused", "ZstdTempFolder", "ZstdNativePath"),
+                        unloadableCodec("snappy will be read slowly", "org.xerial.snappy.tempdir",
                                 "org.xerial.snappy.use.systemlib")))
                 .flatMap(Optional::stream).toList();
     }
@@ -59,13 +59,13 @@ record HostChecks(Properties system, boolean isService) {
     }
 
     /** A codec unpacks its native library at its first use, where a failure looks like a corrupt batch. */
-    private Optional<String> unloadableCodec(String codec, String directoryKey, String installedKey) {
+    private Optional<String> unloadableCodec(String effect, String directoryKey, String installedKey) {
         Path directory = Path.of(system.getProperty(directoryKey, system.getProperty("java.io.tmpdir")));
         if (system.containsKey(installedKey) || canExecuteIn(directory))
             return Optional.empty();
-        return Optional.of(("Batches compressed with %s will be refused: %s is missing, not writable, or"
+        return Optional.of(("Batches compressed with %s: %s is missing, not writable, or"
                 + " mounted noexec. -Djava.io.tmpdir=DIR in TIDEMARK_OPTS names another directory")
-                .formatted(codec, directory));
+                .formatted(effect, directory));
     }
 
     private static boolean canExecuteIn(Path directory) {

@@ -232,6 +232,7 @@ final class ObstructedBroker implements AutoCloseable {
         PartitionLog log = store.create(new TopicPartition(topic, 0), id);
         log.append(MemoryRecords.withRecords(Compression.NONE, record).buffer(), 0, AppendOrigin.COORDINATOR);
         log.write();
+        log.closeFiles();
     }
 
     private static List<MetadataRecord> topic(String name, Uuid id, int... replicas) {

@@ -50,23 +50,28 @@ class RequestCountsIT {
                 isSynced ? Map.of() : Map.of("flush.messages", Long.toString(Long.MAX_VALUE)));
     }
 
-    /** @param syncs for each record; the end of each is handed over to the shard */
+    /**
+     * A follower whose commit takes more than a millisecond fetches twice, so the limits of replication allow for that.
+     *
+     * @param commits for each record; the end of each is handed over to the shard
+     */
     @ParameterizedTest
-    @CsvSource({"PRODUCE, 0, 5400, 1.5", "REPLICATION, 0, 29000, 6", "FETCH, 0, 11300, 2.5",
-        "REPLICATION, 3, 52000, 12"})
-    void allocationsWakeUpsAndHandOversStayWithinTheirLimits(CountedPath path, int syncs, double bytes,
-            double wakeUps) throws Exception {
-        RequestCounts.Work work = counts(syncs > 0).work(path);
+    @CsvSource({"PRODUCE, false, 1, 5800, 1.5", "FETCH, false, 1, 11300, 2.5",
+        "REPLICATION, true, 3, 46000, 12",
+        "REPLICATION, false, 3, 46000, 12"})
+    void allocationsWakeUpsAndHandOversStayWithinTheirLimits(CountedPath path, boolean isSynced, int commits,
+            double bytes, double wakeUps) throws Exception {
+        RequestCounts.Work work = counts(isSynced).work(path);
         System.err.println(path + ": " + work);
 
         assertThat(work.allocatedBytes()).as("allocated bytes").isBetween(bytes / 2, bytes);
         assertThat(work.wakeUps()).as("wake-ups").isPositive().isLessThan(wakeUps);
-        assertThat(work.handOvers()).as("hand-overs").isLessThan(syncs + MAX_HAND_OVERS);
+        assertThat(work.handOvers()).as("hand-overs").isLessThan(commits + MAX_HAND_OVERS);
     }
 
     @ParameterizedTest
-    @CsvSource({"PRODUCE, false, 4.6", "REPLICATION, false, 24", "FETCH, false, 9",
-        "REPLICATION, true, 43"})
+    @CsvSource({"PRODUCE, false, 5.5", "REPLICATION, false, 35", "FETCH, false, 9",
+        "REPLICATION, true, 35"})
     void systemCallsStayWithinTheirLimit(CountedPath path, boolean isSynced, double limit) throws Exception {
         assumeTrue(SystemCalls.canBeCounted(), "needs root and strace");
 

@@ -19,7 +19,8 @@ import java.util.Deque;
  * </pre>
  *
  * A follower that syncs its logs pipelines on a short path and in a backlog too, with two fetches: one brings more records
- * while the disk syncs, and the other reports the end of the sync.
+ * while the disk syncs, and the other reports the end of the sync. After a small response the first one waits for a moment,
+ * since a quick sync makes it needless.
  *
  * Owned by the shard.
  */
@@ -29,6 +30,9 @@ final class FetchPipeline {
 
     /** A response of this size shows a backlog, which large fetches copy with less delay for other topics. */
     static final int BACKLOG_BYTES = FetchSizer.MIN_BYTES / 2;
+
+    /** How long the fetch after a small response waits for the end of its sync. */
+    static final long REPORT_WAIT_MS = 1;
 
     private static final int DEPTH_FOR_SYNCS = 2;
     private static final long PAUSE_MS = 5_000;
@@ -43,6 +47,7 @@ final class FetchPipeline {
     private long pausedUntilMs = Long.MIN_VALUE;
     private long backlogUntilMs = Long.MIN_VALUE;
     private long syncsUntilMs = Long.MIN_VALUE;
+    private long reportDueNanos = Long.MIN_VALUE;
     private int extraFetches;
     private boolean isEnabled;
     private boolean hadRecords;
@@ -118,6 +123,11 @@ final class FetchPipeline {
         return inFlight.isEmpty() || (inFlight.getLast().isPipelined() && size() < depth && !isShrinking);
     }
 
+    /** Returns whether a fetch without a new position should still wait for one. */
+    boolean awaitsReport() {
+        return inFlight.isEmpty() && clock.monotonicNanos() < reportDueNanos;
+    }
+
     /** An extra fetch never takes the last place from one that reports the end of a sync. */
     boolean wantsExtra() {
         return extraFetches > 0 && !inFlight.isEmpty() && (!isSyncing() || size() + 1 < gapsPerRoundTrip());
@@ -153,6 +163,9 @@ final class FetchPipeline {
         if (recordBytes >= BACKLOG_BYTES)
             backlogUntilMs = clock.monotonicMs() + PAUSE_MS;
         hadRecords = recordBytes > 0;
+        boolean isSmall = hadRecords && recordBytes < FetchSettings.HIGH_THROUGHPUT_BYTES;
+        reportDueNanos = isSmall && isSyncing() && !isSpread()
+                ? clock.monotonicNanos() + REPORT_WAIT_MS * NANOS_PER_MS : Long.MIN_VALUE;
         boolean isCongested = isCongested();
         isShrinking = isCongested && !isShrinking;
         if (isCongested || !fetch.isPipelined() || !isSpread())
@@ -184,6 +197,7 @@ final class FetchPipeline {
     void reset() {
         inFlight.clear();
         extraFetches = 0;
+        reportDueNanos = Long.MIN_VALUE;
         isEnabled = false;
         isShrinking = false;
     }

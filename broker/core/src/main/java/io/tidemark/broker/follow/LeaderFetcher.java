@@ -4,6 +4,7 @@ import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.record.Listener;
+import io.tidemark.common.port.Shard;
 import io.tidemark.replication.partition.Partition;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
@@ -65,6 +66,7 @@ final class LeaderFetcher {
     private final FollowedPartitions partitions;
     private final FollowerFetchSession session = new FollowerFetchSession();
     private @Nullable RequestLink link;
+    private Shard.Timer reportWait = () -> {};
     private long epochOfLink;
     private int failures;
     private boolean isBackingOff;
@@ -168,7 +170,10 @@ final class LeaderFetcher {
             nudge(open);
             return;
         }
-        if (pipeline.size() == 0 || partitions.isAnyReady() || pipeline.takeExtra())
+        reportWait.cancel();
+        if (pipeline.awaitsReport() && !partitions.isAnyReady())
+            reportWait = context.shard().schedule(FetchPipeline.REPORT_WAIT_MS, this::sendSoon);
+        else if (pipeline.size() == 0 || partitions.isAnyReady() || pipeline.takeExtra())
             fetch(open, depth, memoryBytes);
         if (pipeline.wantsExtra())
             scheduleExtra();

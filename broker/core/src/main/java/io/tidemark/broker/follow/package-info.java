@@ -22,7 +22,7 @@
  * applies a piece only if it begins at the end of the log. A near fetcher has two in flight while its followers sync,
  * which is the default: one brings more records, and the other reports the offset that is on disk.
  *
- * <p><b>Batching.</b> After a response with many records, the next request makes the leader wait a moment for more:
+ * <p><b>Batching.</b> Unless followers sync, the request after a response with many records makes the leader wait a moment for more:
  * fewer and larger fetches and writes leave more processor time for producers. At low throughput records are fetched
  * at once.
  *

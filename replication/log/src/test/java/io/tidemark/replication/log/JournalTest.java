@@ -12,6 +12,7 @@ import io.tidemark.replication.inspect.Finding;
 import io.tidemark.replication.inspect.LogTree;
 import io.tidemark.replication.journal.WriterCounts;
 import io.tidemark.replication.record.LogRead;
+import io.tidemark.replication.record.LogRegion;
 import io.tidemark.sim.DiskOperation;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.SeededRandomness;
@@ -119,6 +120,21 @@ class JournalTest {
         LogRead read = node.shard.call(() -> log.log.read(0, 3, BLOCK, true));
         assertThat(read).isInstanceOfSatisfying(LogRead.Records.class,
                 found -> assertThat(found.region().isCachedFrom(0)).isTrue());
+    }
+
+    @Test
+    void aReadFromMemoryDoesNotVouchForTheDisk() throws IOException {
+        log.log.reconfigure(SYNCED.with(new LogConfig.Rolling(BLOCK, Long.MAX_VALUE, 0, 1 << 20, BLOCK)));
+        append(log, 3_000);
+        LogRegion held = ((LogRead.Records) node.shard.call(() -> log.log.read(0, 1, 1, true))).region();
+        append(log, 3_000);
+        scheduler.runForMs(1_000, 10_000);
+        disk.flipBit(SEGMENT, 8 * (disk.size(SEGMENT) - 100));
+        assertThat(node.shard.call(() -> JournaledNode.batchAt(log.log, 2)).remaining()).isPositive();
+
+        scheduler.runForMs(10_000, 10_000);
+        assertThat(held.isBuffered()).isFalse();
+        assertThat(node.shard.call(() -> log.log.read(2, 3, 1, true))).isInstanceOf(LogRead.Damaged.class);
     }
 
     @Test

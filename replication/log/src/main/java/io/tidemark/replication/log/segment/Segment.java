@@ -139,6 +139,11 @@ public final class Segment {
         return trustedFrom;
     }
 
+    /** The position from which on reads are served from the tail, where bytes do not rot. */
+    long bufferedFrom() {
+        return log == null ? Long.MAX_VALUE : log.file().bufferedFrom();
+    }
+
     /** Called when bytes before a position have left the page cache, so that they may have rotted. */
     void distrustBefore(int position) {
         trustedFrom = Math.max(trustedFrom, position);
@@ -270,7 +275,7 @@ public final class Segment {
     }
 
     private int verify(int from, int to) throws IOException {
-        int unverifiedUntil = Math.min(to, trustedFrom);
+        int unverifiedUntil = (int) Math.min(Math.min(to, trustedFrom), bufferedFrom());
         if (from >= unverifiedUntil)
             return to;
         int intactUntil = verification().intactUntil(from, unverifiedUntil);

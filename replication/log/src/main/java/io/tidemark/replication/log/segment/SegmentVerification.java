@@ -75,8 +75,9 @@ final class SegmentVerification {
         for (int chunk = from / CHUNK_BYTES; (long) chunk * CHUNK_BYTES < to; chunk++) {
             if (verifiedChunks.get(chunk))
                 continue;
+            boolean isOnlyInFile = isOnlyInFile(chunk);
             if (verify(chunk)) {
-                verifiedChunks.set(chunk);
+                verifiedChunks.set(chunk, isOnlyInFile);
                 continue;
             }
             int first = firstBatchFrom(chunk * CHUNK_BYTES);
@@ -90,6 +91,11 @@ final class SegmentVerification {
     /** The damage that the last verification has found at its first batch, which contains {@code offset}. */
     Damage damageAt(long offset) {
         return new Damage(segment.path(), damagedAt, offset, what);
+    }
+
+    /** A check that has read from the tail says nothing about the file, which is read once the tail has moved on. */
+    private boolean isOnlyInFile(int chunk) {
+        return chunkEnd(chunk) <= segment.bufferedFrom();
     }
 
     private boolean verify(int chunk) throws IOException {
@@ -205,11 +211,13 @@ final class SegmentVerification {
         private final int chunk;
         private final int end;
         private final int indexedPosition;
+        private final boolean isOnlyInFile;
         private boolean isIntact;
 
         private ChunkCheck(int chunk, int indexedPosition) {
             this.chunk = chunk;
             this.end = chunkEnd(chunk);
+            this.isOnlyInFile = isOnlyInFile(chunk);
             this.indexedPosition = indexedPosition;
         }
 
@@ -241,7 +249,7 @@ final class SegmentVerification {
 
         /** On the segment's thread. */
         void complete() {
-            if (isIntact)
+            if (isIntact && isOnlyInFile)
                 results.set(chunk);
         }
     }

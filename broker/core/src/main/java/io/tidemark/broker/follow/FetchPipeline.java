@@ -19,8 +19,8 @@ import java.util.Deque;
  * </pre>
  *
  * A follower that syncs its logs pipelines on a short path and in a backlog too, with two fetches: one brings more records
- * while the disk syncs, and the other reports the end of the sync. After a small response the first one waits for a moment,
- * since a quick sync makes it needless.
+ * while the disk syncs, and the other reports the end of the sync. After a small response, and after any that is not
+ * synced, the next fetch waits a moment for the commit, so that one request does both.
  *
  * Owned by the shard.
  */
@@ -31,7 +31,7 @@ final class FetchPipeline {
     /** A response of this size shows a backlog, which large fetches copy with less delay for other topics. */
     static final int BACKLOG_BYTES = FetchSizer.MIN_BYTES / 2;
 
-    /** How long the fetch after a small response waits for the end of its sync. */
+    /** How long a fetch waits for a commit that is probably quick. */
     static final long REPORT_WAIT_MS = 1;
 
     private static final int DEPTH_FOR_SYNCS = 2;
@@ -51,6 +51,8 @@ final class FetchPipeline {
     private int extraFetches;
     private boolean isEnabled;
     private boolean hadRecords;
+    /** Whether the response that is being applied has started a commit. */
+    private boolean hasCommit;
 
     /** Whether no fetch replaces the one that was answered last. */
     private boolean isShrinking;
@@ -72,9 +74,11 @@ final class FetchPipeline {
         pausedUntilMs = clock.monotonicMs() + PAUSE_MS;
     }
 
-    /** Called when records have arrived that the follower reports only after a sync. */
-    void overlapWithSyncs() {
-        syncsUntilMs = clock.monotonicMs() + PAUSE_MS;
+    /** Called when a response has records that the follower reports only after a commit. */
+    void awaitCommit(boolean isSynced) {
+        hasCommit = true;
+        if (isSynced)
+            syncsUntilMs = clock.monotonicMs() + PAUSE_MS;
     }
 
     /** Returns whether records come from a leader that has not proved to be near. */
@@ -163,9 +167,10 @@ final class FetchPipeline {
         if (recordBytes >= BACKLOG_BYTES)
             backlogUntilMs = clock.monotonicMs() + PAUSE_MS;
         hadRecords = recordBytes > 0;
-        boolean isSmall = hadRecords && recordBytes < FetchSettings.HIGH_THROUGHPUT_BYTES;
-        reportDueNanos = isSmall && isSyncing() && !isSpread()
+        boolean isQuick = !isSyncing() || recordBytes < FetchSettings.HIGH_THROUGHPUT_BYTES;
+        reportDueNanos = hasCommit && isQuick && !isSpread()
                 ? clock.monotonicNanos() + REPORT_WAIT_MS * NANOS_PER_MS : Long.MIN_VALUE;
+        hasCommit = false;
         boolean isCongested = isCongested();
         isShrinking = isCongested && !isShrinking;
         if (isCongested || !fetch.isPipelined() || !isSpread())

@@ -308,7 +308,7 @@ final class FollowedPartitions {
 
     private void apply(Followed entry, FetchPosition position, LeaderResponse leaderResponse) {
         if (leaderResponse.records().hasRemaining() && entry.partition.awaitsDisk())
-            pipeline.overlapWithSyncs();
+            pipeline.awaitCommit(entry.partition.log().flushing().isSynced());
         owner.received(entry.key, leaderResponse.records().remaining());
         boolean goOn = entry.partition.fetching().fetched(position, leaderResponse);
         boolean isStuck = goOn

@@ -60,6 +60,11 @@ class PipelinedFetchTest {
     }
 
     @Test
+    void plainFetchGetsWholeBatchesToo() {
+        assertThat(fetch(PLAIN)).extracting(each -> each.data().bytes()).containsExactly(batchBytes);
+    }
+
+    @Test
     void newLeaderEpochBeginsAtTheReportedOffset() {
         assertPieceAt(0);
         it.lead(2, 1, 2);

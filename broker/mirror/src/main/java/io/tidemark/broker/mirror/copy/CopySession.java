@@ -52,7 +52,7 @@ final class CopySession {
     /** Whether the last comparison had to wait for a load of this log's last batch. */
     private boolean isLoading;
 
-    /** When the last fetch that has succeeded was sent, or else the session began. */
+    /** When the last fetch that has succeeded was sent, or else the request for the leader. */
     private long checkedMs;
 
     /** Whether the last response had no records, although the source's log ends later. */
@@ -71,7 +71,7 @@ final class CopySession {
         if (copy.isCompacted())
             askedEpoch = Math.max(askedEpoch, copy.verifiedEpoch());
         step = hasRecords() ? Step.FIND_EPOCH_END : Step.COPY;
-        checkedMs = clock.monotonicMs();
+        checkedMs = source.askedMs();
     }
 
     /** Returns whether the session goes on, which the other methods require. If not, it never does again. */

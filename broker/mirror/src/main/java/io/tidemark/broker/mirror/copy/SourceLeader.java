@@ -7,5 +7,6 @@ import org.apache.kafka.common.Uuid;
  *
  * @param epoch its leader epoch; -1 if the source does not tell it
  * @param topicId zero if the source does not tell it
+ * @param askedMs when the request that has named it was sent, by the monotonic clock
  */
-record SourceLeader(SourceAddress address, int epoch, Uuid topicId) {}
+record SourceLeader(SourceAddress address, int epoch, Uuid topicId, long askedMs) {}

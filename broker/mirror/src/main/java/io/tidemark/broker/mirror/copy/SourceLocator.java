@@ -82,11 +82,12 @@ final class SourceLocator {
         MetadataRequestData request = new MetadataRequestData().setAllowAutoTopicCreation(false)
                 .setTopics(due.stream().map(each -> each.partition().topic()).distinct()
                         .map(name -> new MetadataRequestData.MetadataRequestTopic().setName(name)).toList());
+        long askedMs = context.nowMs();
         connection.send(SourceApi.METADATA, request, MetadataResponseData.class,
-                response -> answered(due, response));
+                response -> answered(due, askedMs, response));
     }
 
-    private void answered(List<PartitionCopy> asked, MetadataResponseData response) {
+    private void answered(List<PartitionCopy> asked, long askedMs, MetadataResponseData response) {
         if (!mirror.getSourceClusterId().equals(response.clusterId())) {
             Halt halt = Halt.otherCluster(mirror.getSourceClusterId(), String.valueOf(response.clusterId()));
             asked.stream().filter(PartitionCopy::needsLeader).forEach(each -> each.halt(halt));
@@ -105,12 +106,12 @@ final class SourceLocator {
         for (PartitionCopy copy : asked) {
             MetadataResponseTopic topic = response.topics().find(copy.partition().topic());
             if (topic != null && copy.isLeading())
-                answered(copy, topic, partitions.get(copy.partition()));
+                answered(copy, topic, partitions.get(copy.partition()), askedMs);
         }
     }
 
     private void answered(PartitionCopy copy, MetadataResponseTopic topic,
-            @Nullable MetadataResponsePartition partition) {
+            @Nullable MetadataResponsePartition partition, long askedMs) {
         Errors error = Errors.forCode(topic.errorCode());
         SourceAddress leader = partition == null ? null : brokers.get(partition.leaderId());
         if (error != Errors.NONE && error != Errors.UNKNOWN_TOPIC_OR_PARTITION)
@@ -122,7 +123,8 @@ final class SourceLocator {
         else if (leader == null)
             copy.interrupted("The partition has no leader at the source.");
         else
-            onLeader.accept(copy, new SourceLeader(leader, partition.leaderEpoch(), topic.topicId()));
+            onLeader.accept(copy,
+                    new SourceLeader(leader, partition.leaderEpoch(), topic.topicId(), askedMs));
     }
 
     private static boolean differ(Uuid one, Uuid other) {

@@ -177,7 +177,8 @@ class CopySessionTest {
         return replica.call(() -> {
             CopySession session = Objects.requireNonNull(
                     copy.located(
-                            new SourceLeader(new SourceAddress("source", 1), sourceEpoch, Uuid.ONE_UUID)));
+                            new SourceLeader(new SourceAddress("source", 1), sourceEpoch, Uuid.ONE_UUID,
+                                    replica.scheduler.clock().monotonicMs())));
             while (session.confirm() && session.step() == CopySession.Step.FIND_EPOCH_END)
                 session.onEpochEnd(Objects.requireNonNull(epochEnds.get(session.askedEpoch())));
             return session;

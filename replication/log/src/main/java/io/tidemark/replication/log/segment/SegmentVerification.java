@@ -93,7 +93,7 @@ final class SegmentVerification {
         return new Damage(segment.path(), damagedAt, offset, what);
     }
 
-    /** A check that has read from the tail says nothing about the file, which is read once the tail has moved on. */
+    /** A check that has read from the tail does not hold for the file, which is read once the tail has moved on. */
     private boolean isOnlyInFile(int chunk) {
         return chunkEnd(chunk) <= segment.bufferedFrom();
     }

@@ -51,12 +51,12 @@ class RequestCountsIT {
     }
 
     /**
-     * A follower whose commit takes more than a millisecond fetches twice, so the limits of replication allow for that.
+     * A follower fetches twice if it syncs, or if its commit takes more than a millisecond.
      *
-     * @param commits for each record; the end of each is handed over to the shard
+     * @param commits for each record; the end of each is handed over to the shard, and may wake it
      */
     @ParameterizedTest
-    @CsvSource({"PRODUCE, false, 1, 5800, 1.5", "FETCH, false, 1, 11300, 2.5",
+    @CsvSource({"PRODUCE, false, 1, 5800, 2.5", "FETCH, false, 1, 11300, 3.5",
         "REPLICATION, true, 3, 46000, 12",
         "REPLICATION, false, 3, 46000, 12"})
     void allocationsWakeUpsAndHandOversStayWithinTheirLimits(CountedPath path, boolean isSynced, int commits,

@@ -19,8 +19,8 @@ import java.util.Deque;
  * </pre>
  *
  * A follower that syncs its logs pipelines on a short path and in a backlog too, with two fetches: one brings more records
- * while the disk syncs, and the other reports the end of the sync. After a small response, and after any that is not
- * synced, the next fetch waits a moment for the commit, so that one request does both.
+ * while the disk syncs, and the other reports the end of the sync. One that does not sync commits quickly, so its next
+ * fetch waits a moment for that, and one request does both.
  *
  * Owned by the shard.
  */
@@ -31,7 +31,7 @@ final class FetchPipeline {
     /** A response of this size shows a backlog, which large fetches copy with less delay for other topics. */
     static final int BACKLOG_BYTES = FetchSizer.MIN_BYTES / 2;
 
-    /** How long a fetch waits for a commit that is probably quick. */
+    /** How long a fetch waits for a commit to the page cache. */
     static final long REPORT_WAIT_MS = 1;
 
     private static final int DEPTH_FOR_SYNCS = 2;
@@ -167,8 +167,7 @@ final class FetchPipeline {
         if (recordBytes >= BACKLOG_BYTES)
             backlogUntilMs = clock.monotonicMs() + PAUSE_MS;
         hadRecords = recordBytes > 0;
-        boolean isQuick = !isSyncing() || recordBytes < FetchSettings.HIGH_THROUGHPUT_BYTES;
-        reportDueNanos = hasCommit && isQuick && !isSpread()
+        reportDueNanos = hasCommit && !isSyncing() && !isSpread()
                 ? clock.monotonicNanos() + REPORT_WAIT_MS * NANOS_PER_MS : Long.MIN_VALUE;
         hasCommit = false;
         boolean isCongested = isCongested();

@@ -61,6 +61,27 @@ class FetchPipelineTest {
         assertThat(pipeline.hasRoom(pipeline.maxDepth())).isFalse();
     }
 
+    @Test
+    void onlyAFollowerThatDoesNotSyncWaitsAMomentForItsCommit() {
+        connect(0);
+        receiveRecords(false);
+        assertThat(pipeline.maxDepth()).isOne();
+        assertThat(pipeline.awaitsReport()).isTrue();
+        clock.advanceMs(FetchPipeline.REPORT_WAIT_MS);
+        assertThat(pipeline.awaitsReport()).isFalse();
+
+        receiveRecords(true);
+        assertThat(pipeline.maxDepth()).isEqualTo(2);
+        assertThat(pipeline.awaitsReport()).isFalse();
+    }
+
+    private void receiveRecords(boolean isSynced) {
+        pipeline.sent(false);
+        FetchPipeline.SentFetch fetch = pipeline.answered();
+        pipeline.awaitCommit(isSynced);
+        pipeline.received(fetch, PIECE_BYTES);
+    }
+
     private void connect(int roundTripMs) {
         pipeline.enable();
         probe(roundTripMs);

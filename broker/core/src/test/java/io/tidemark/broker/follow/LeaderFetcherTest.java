@@ -342,21 +342,6 @@ class LeaderFetcherTest {
         });
     }
 
-    @Test
-    void aSmallResponseWhoseSyncEndsAtOnceTakesOneRequest() {
-        shard.run(() -> partition.reconfigure(LogConfig.DEFAULT.with(LogConfig.Flushing.ALWAYS)));
-        isReachable = true;
-        passMs(2_000);
-        for (int offset = 1; offset <= 3; offset++) {
-            int before = requests.size();
-            shard.run(() -> answerAt(requests.getLast(), partition.log().logEndOffset()));
-            passMs(10);
-            assertThat(requests).hasSize(before + 1);
-            assertThat(lastRequest().topics().getFirst().partitions().getFirst().fetchOffset())
-                    .isEqualTo(offset);
-        }
-    }
-
     /** Answers the newest request with a record and a hint, and those that then wait on other connections. */
     private void answerWithHint(int leaderShard) {
         FetchResponseData response = response(partition.log().logEndOffset(), 100);

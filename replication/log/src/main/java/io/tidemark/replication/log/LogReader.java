@@ -14,6 +14,8 @@ import io.tidemark.replication.record.LogRead.Records;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.RecentBatches;
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.SharedFile;
+import io.tidemark.replication.record.TailVerification;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,9 @@ final class LogReader {
     /** The position of the current read's first batch, and its size in bytes. */
     private int position;
     private int firstBytes;
+
+    /** Where the tail of the current read's segment began; the records from there on are not verified. */
+    private long bufferedFrom;
 
     LogReader(SegmentList segments, LeaderEpochs epochs, OffsetBounds offsets, LogAvailability availability,
             LogIntegrity integrity) {
@@ -182,6 +187,8 @@ final class LogReader {
         // Kafka's client fails if a response has only the beginning of a batch.
         if (bytes < firstBytes && bytes < end - from)
             return Nothing.BATCH_TOO_LARGE;
+        bufferedFrom = reader == Reader.CHECKING ? Long.MAX_VALUE
+                : segment.openLog(false).file().bufferedFrom();
         if (reader != Reader.CHECKING)
             bytes = segment.readableUntil(from, from + Math.min(bytes, firstBytes), from + bytes,
                     endOffset(index), epochs) - from;
@@ -237,7 +244,11 @@ final class LogReader {
     }
 
     private Records region(int index, int from, int bytes, long bound) throws IOException {
-        return new Records(new LogRegion(segments.get(index).openLog(false).retain(), from, bytes,
-                Math.min(bound, endOffset(index))));
+        SharedFile file = segments.get(index).openLog(false).retain();
+        long endOffset = Math.min(bound, endOffset(index));
+        TailVerification tail = from + bytes <= bufferedFrom ? null
+                : new TailVerification(file.file(), from, from + bytes, bufferedFrom, endOffset,
+                        epochs.latestEpoch());
+        return new Records(new LogRegion(file, from, bytes, endOffset, tail));
     }
 }

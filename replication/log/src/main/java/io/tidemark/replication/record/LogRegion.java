@@ -8,6 +8,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A range of a segment's file that contains record batches; the last one may be partial, as Kafka's protocol allows.
@@ -19,8 +20,15 @@ import java.util.Objects;
  * @param bytes its size
  * @param endOffset the end of its segment for the reader: records from this offset on are in another segment, or are
  *     not visible yet. After a read of whole batches, the offset that follows them
+ * @param tail verifies the records that were found in the log's tail, once they have left it; null if there are none
  */
-public record LogRegion(SharedFile file, int position, int bytes, long endOffset) {
+public record LogRegion(SharedFile file, int position, int bytes, long endOffset,
+        @Nullable TailVerification tail) {
+    /** Creates a region whose records are verified, or are verified by their reader. */
+    public LogRegion(SharedFile file, int position, int bytes, long endOffset) {
+        this(file, position, bytes, endOffset, null);
+    }
+
     /** The open file; the network sends from the channel of its source, an {@code OsDiskFile}. */
     public DiskFile openFile() {
         return file.file();
@@ -41,20 +49,31 @@ public record LogRegion(SharedFile file, int position, int bytes, long endOffset
      * @throws EOFException if another program has truncated the file
      */
     public void read(ByteBuffer target, int from, int count) throws IOException {
-        ByteBuffer window = target.slice(target.position(), count);
-        if (file.file().read(window, (long) position + from) < count)
-            throw new EOFException("a segment was truncated");
+        long start = (long) position + from;
+        readFile(target, start, count);
+        // Asked afterwards, since records can leave the tail during the read.
+        while (tail != null && tail.isDue(start, start + count)) {
+            tail.run();
+            readFile(target, start, count);
+        }
         target.position(target.position() + count);
     }
 
+    private void readFile(ByteBuffer target, long start, int count) throws IOException {
+        if (file.file().read(target.slice(target.position(), count), start) < count)
+            throw new EOFException("a segment was truncated");
+    }
+
     /**
-     * Returns whether a part of the region can be read without waiting for the disk.
+     * Returns whether a part of the region can be read without waiting for the disk, and needs no verification.
      *
      * @throws IOException if its load has failed
      */
     public boolean isCached(int from, int count) throws IOException {
         CachedPages pages = file.pages();
-        return pages == null || pages.isCached((long) position + from, (long) position + from + count);
+        long start = (long) position + from;
+        return pages == null || (pages.isCached(start, start + count)
+                && (tail == null || !tail.isDue(start, start + count)));
     }
 
     /** Returns whether the whole region is in the tail of its log, which is in this process's memory. */
@@ -76,6 +95,8 @@ public record LogRegion(SharedFile file, int position, int bytes, long endOffset
         CachedPages pages = Objects.requireNonNull(file.retain().pages());
         pages.threads().run(priority, buffer -> {
             pages.load((long) position + from, (long) position + from + count, buffer);
+            if (tail != null)
+                tail.run(buffer);
             file.release();
         }, shard, then);
     }
@@ -90,7 +111,7 @@ public record LogRegion(SharedFile file, int position, int bytes, long endOffset
 
     /** Returns a part of this region, which must be released too. */
     public LogRegion retainedSlice(int from, int count) {
-        return new LogRegion(file.retain(), position + from, count, endOffset);
+        return new LogRegion(file.retain(), position + from, count, endOffset, tail);
     }
 
     public void release() {

@@ -11,8 +11,12 @@ import io.tidemark.replication.directory.MetaProperties;
 import io.tidemark.replication.inspect.Finding;
 import io.tidemark.replication.inspect.LogTree;
 import io.tidemark.replication.journal.WriterCounts;
+import io.tidemark.replication.pages.CachedPages;
+import io.tidemark.replication.pages.ReadPriority;
+import io.tidemark.replication.pages.ReadThreads;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.record.LogRegion;
+import io.tidemark.replication.record.SharedFile;
 import io.tidemark.sim.DiskOperation;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.SeededRandomness;
@@ -135,6 +139,57 @@ class JournalTest {
         scheduler.runForMs(10_000, 10_000);
         assertThat(held.isBuffered()).isFalse();
         assertThat(node.shard.call(() -> log.log.read(2, 3, 1, true))).isInstanceOf(LogRead.Damaged.class);
+    }
+
+    /** Returns the third batch as a response holds it that has waited until the batch has left the tail. */
+    private LogRegion regionThatLeftTheTail() {
+        LogRegion region = ((LogRead.Records) node.shard.call(() -> log.log.read(2, 3, 1, true))).region();
+        assertThat(region.isBuffered()).isTrue();
+        scheduler.runForMs(10_000, 10_000);
+        assertThat(region.isBuffered()).isFalse();
+        return region;
+    }
+
+    @Test
+    void recordsThatLeaveTheTailBeforeTheyAreSentAreReadFromTheFile() throws IOException {
+        ByteBuffer batch = append(log, 3_000);
+        LogRegion region = regionThatLeftTheTail();
+
+        ByteBuffer sent = ByteBuffer.allocate(region.bytes());
+        region.read(sent);
+        assertThat(sent.flip()).isEqualTo(batch);
+    }
+
+    /** The damage is in the base offset, which no checksum covers, or in the value. */
+    @ParameterizedTest
+    @ValueSource(ints = {4, 1_000})
+    void recordsThatLeaveTheTailBeforeTheyAreSentAreVerified(int damagedByte) throws IOException {
+        append(log, 3_000);
+        LogRegion region = regionThatLeftTheTail();
+        disk.flipBit(SEGMENT, 8L * (region.position() + damagedByte));
+
+        assertThatThrownBy(() -> region.retainedSlice(0, 2_000).read(ByteBuffer.allocate(2_000)))
+                .hasMessageContaining("was damaged while it waited");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void recordsThatHaveLeftTheTailAreNotSentFromThePageCacheBeforeALoadHasVerifiedThem(boolean isDamaged)
+            throws IOException {
+        append(log, 3_000);
+        LogRegion found = regionThatLeftTheTail();
+        CachedPages pages = new CachedPages(found.openFile(), scheduler.clock(),
+                new ReadThreads(node.io, node.io));
+        LogRegion region = new LogRegion(new SharedFile(found.openFile(), pages), found.position(),
+                found.bytes(), found.endOffset(), found.tail());
+        if (isDamaged)
+            disk.flipBit(SEGMENT, 8L * (region.position() + 1_000));
+        pages.load(0, disk.size(SEGMENT), ByteBuffer.allocate(BLOCK));
+        assertThat(region.isCachedFrom(0)).isFalse();
+
+        region.load(0, region.bytes(), ReadPriority.LIVE, node.shard, () -> {});
+        scheduler.runForMs(1_000, 10_000);
+        assertThat(region.isCachedFrom(0)).isEqualTo(!isDamaged);
     }
 
     @Test

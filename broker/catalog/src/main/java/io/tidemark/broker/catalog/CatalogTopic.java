@@ -1,6 +1,8 @@
 package io.tidemark.broker.catalog;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.TopicKeys;
@@ -33,7 +35,8 @@ import org.apache.kafka.common.internals.Topic;
  * @param effective the values that decide which records are kept and copied, also where they are defaults of the brokers
  */
 public record CatalogTopic(int format, @JsonProperty("name") String originalName,
-        @JsonObject.EmptyIfAbsent String renamedTo, @JsonObject.EmptyIfAbsent String deletedAt, String id,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String renamedTo,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) String deletedAt, String id,
         String clusterId, int leaderEpoch,
         long metadataOffset,
         int partitions, int replicationFactor, Map<String, String> configs, Map<String, String> effective) {

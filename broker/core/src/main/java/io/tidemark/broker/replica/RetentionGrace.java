@@ -52,7 +52,8 @@ final class RetentionGrace {
             endsMs.put(topic.name(), endMs);
         }
         scheduleCheck();
-        return config.with(new LogConfig.Retention(retentionMs, config.retention().bytes()));
+        return config.with(new LogConfig.Retention(retentionMs, config.retention().bytes(),
+                config.retention().isFromArrival()));
     }
 
     private void scheduleCheck() {

@@ -98,7 +98,8 @@ public final class TopicSettings {
     private static LogConfig.Retention retention(TopicConfig topic) {
         return topic.get(TopicKeys.CLEANUP_POLICY).contains("delete")
                 ? new LogConfig.Retention(topic.get(TopicKeys.RETENTION_MS),
-                        topic.get(TopicKeys.RETENTION_BYTES))
+                        topic.get(TopicKeys.RETENTION_BYTES),
+                        topic.get(TopicKeys.RETENTION_FROM_ARRIVAL_ENABLE))
                 : LogConfig.Retention.FOR_EVER;
     }
 

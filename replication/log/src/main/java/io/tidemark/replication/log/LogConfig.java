@@ -103,12 +103,22 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
      *
      * @param ms {@code retention.ms}: the maximal age of their newest record; negative for no limit
      * @param bytes {@code retention.bytes}: the maximal size of the log; negative for no limit
+     * @param isFromArrival {@code retention.from.arrival.enable}: whether a record is at most as old as its write
      */
-    public record Retention(long ms, long bytes) {
+    public record Retention(long ms, long bytes, boolean isFromArrival) {
         public static final Retention DEFAULT = new Retention(604_800_000L, -1);
 
         /** Closed segments are kept until their records are deleted (DeleteRecords). */
         public static final Retention FOR_EVER = new Retention(-1, -1);
+
+        /** Creates a retention that goes by timestamps alone, as Kafka's does. */
+        public Retention(long ms, long bytes) {
+            this(ms, bytes, false);
+        }
+
+        public boolean hasExpired(long timeMs, long nowMs) {
+            return ms >= 0 && nowMs - timeMs > ms;
+        }
     }
 
     /**

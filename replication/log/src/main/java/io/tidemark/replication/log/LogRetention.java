@@ -186,6 +186,8 @@ final class LogRetention {
         if (isDeleted || retention.bytes() == 0
                 || (isOld(active, retention, nowMs) && olderThan(retention, nowMs) == closed()))
             appender.roll();
+        else if (retention.isFromArrival() && hasOldTimestamps(active, retention, nowMs))
+            appender.rollIfAged(nowMs); // Timestamps that stand still would keep it open, and so retained.
     }
 
     /** Returns how many of the first segments are too old; one that has lost its batches is as old as the next. */
@@ -195,8 +197,15 @@ final class LogRetention {
         return n;
     }
 
+    /** The arrival takes a look at the file, so it is only asked for once the timestamps have expired. */
     private static boolean isOld(Segment segment, Retention retention, long nowMs) throws IOException {
-        return retention.ms() >= 0 && nowMs - segment.timestamps().newestMs() > retention.ms();
+        return hasOldTimestamps(segment, retention, nowMs) && (!retention.isFromArrival()
+                || retention.hasExpired(segment.timestamps().modifiedMs(), nowMs));
+    }
+
+    private static boolean hasOldTimestamps(Segment segment, Retention retention, long nowMs)
+            throws IOException {
+        return retention.ms() >= 0 && retention.hasExpired(segment.timestamps().newestMs(), nowMs);
     }
 
     /** Returns how many of the first segments can be removed without the log falling below its maximal size. */

@@ -269,7 +269,7 @@ class RemoteDamageTest {
         RemoteSegment next = stored.segmentsFrom(lost.endOffset()).getFirst();
         RemoteSegment wider = new RemoteSegment(lost.baseOffset(), next.baseOffset() + 2, lost.name(),
                 lost.size(),
-                lost.maxTimestampMs(), lost.leaderEpochs(), false);
+                lost.maxTimestampMs(), lost.arrivalMs(), lost.leaderEpochs(), false);
         replica.claim(2).save(stored.before(lost.baseOffset()).with(wider, 0));
         replica.lead(3);
         replica.settle();

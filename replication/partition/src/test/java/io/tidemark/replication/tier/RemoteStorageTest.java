@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a leader copies, serves and deletes, and how one leader continues after another. */
 class RemoteStorageTest {
@@ -92,6 +94,35 @@ class RemoteStorageTest {
         long start = replica.earliest();
         assertThat(start).isBetween(30L, 70L);
         assertThat(replica.offsetsFrom(start)).isEqualTo(range(start, 100));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBackfillIsRetainedFromItsArrival(boolean isTiered) {
+        int retentionMs = 600_000;
+        LogConfig config = CONFIG.with(new Retention(retentionMs, -1, true));
+        it.disk.withClock(it.scheduler.clock());
+        replica.reconfigure(isTiered ? config : config.with(Tiering.OFF));
+        replica.lead(1);
+        for (int i = 0; i < 100; i++)
+            it.produce(1, Batches.of(replica.nowMs() - 10L * retentionMs, new byte[100]));
+
+        passWithRetention(retentionMs / 2);
+        it.follow(2, 2);
+        replica.lead(3);
+        passWithRetention(retentionMs / 4);
+        assertThat(replica.earliest()).isZero();
+        assertThat(it.log.logStartOffset() > 0).as("tiered").isEqualTo(isTiered);
+
+        passWithRetention(retentionMs / 2);
+        assertThat(replica.earliest()).isEqualTo(100);
+    }
+
+    private void passWithRetention(int ms) {
+        for (int i = 0; i < 10; i++) {
+            it.run(() -> it.partition.applyRetention());
+            it.passMs(ms / 10);
+        }
     }
 
     @Test

@@ -4,27 +4,19 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.CharConversionException;
 import java.io.IOException;
-import java.lang.annotation.ElementType;
-import java.lang.annotation.Retention;
-import java.lang.annotation.RetentionPolicy;
-import java.lang.annotation.Target;
-import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the objects that describe others, as JSON. Each has a field {@code format}; later releases may add
- * fields without changing it.
+ * fields without changing it. A missing field is damage, unless it is marked with {@code Nulls.AS_EMPTY}.
  *
  * <p>The last field, {@code "crc32c":"0123abcd"}, is the checksum of all bytes before its comma. Objects of earlier releases
  * lack it, and these releases ignore it.
@@ -36,7 +28,6 @@ public final class JsonObject {
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
-                    DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
                     DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();
 
@@ -52,11 +43,6 @@ public final class JsonObject {
         @Nullable
         String crc32c;
     }
-
-    /** Marks a text in a record that the objects of earlier releases lack. It is read as empty then. */
-    @Retention(RetentionPolicy.RUNTIME)
-    @Target(ElementType.RECORD_COMPONENT)
-    public @interface EmptyIfAbsent {}
 
     private JsonObject() {}
 
@@ -101,20 +87,10 @@ public final class JsonObject {
             if (header == null || header.format != FORMAT)
                 throw new DamagedObjectException(
                         "the object " + name + " has a format that this release lacks");
-            return parse(bytes, type);
+            return JSON.readValue(bytes, type);
         } catch (JacksonException | CharConversionException e) {
             throw damaged(name, e);
         }
-    }
-
-    private static <T> T parse(byte[] bytes, Class<T> type) throws IOException {
-        List<RecordComponent> optional = Stream.ofNullable(type.getRecordComponents()).flatMap(Arrays::stream)
-                .filter(each -> each.isAnnotationPresent(EmptyIfAbsent.class)).toList();
-        if (optional.isEmpty())
-            return JSON.readValue(bytes, type);
-        ObjectNode fields = JSON.readValue(bytes, ObjectNode.class);
-        optional.forEach(each -> fields.putIfAbsent(each.getName(), fields.textNode("")));
-        return JSON.treeToValue(fields, type);
     }
 
     private static boolean endsWithChecksum(byte[] bytes) {

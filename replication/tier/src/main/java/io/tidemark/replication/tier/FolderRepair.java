@@ -182,7 +182,7 @@ public record FolderRepair(TopicIdPartition partition, PartitionFolder listing) 
         Summary summary = new Summary(baseOffset);
         try {
             SegmentDownload download = new SegmentDownload(listing.store(), listing.folder(),
-                    new RemoteSegment(baseOffset, Long.MAX_VALUE, name, size, -1, List.of(), false),
+                    new RemoteSegment(baseOffset, Long.MAX_VALUE, name, size, -1, 0, List.of(), false),
                     baseOffset);
             while (!download.isAtEnd())
                 download.next().forEach(summary::add);
@@ -193,7 +193,7 @@ public record FolderRepair(TopicIdPartition partition, PartitionFolder listing) 
         return summary.endOffset <= baseOffset ? Optional.empty()
                 : Optional.of(new RemoteSegment(baseOffset, summary.endOffset, name, size,
                         summary.maxTimestampMs < 0 ? object.modifiedMs() : summary.maxTimestampMs,
-                        summary.epochs,
+                        object.modifiedMs(), summary.epochs,
                         listing.names().contains(name + ObjectNames.PRODUCERS)));
     }
 

@@ -16,6 +16,7 @@ import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.record.LogRegion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,15 @@ record LocalSegment(long baseOffset, Expected segment, LogRegion region, List<Ab
         SegmentIndex index = scan().build(aborted);
         return new SegmentCopy(baseOffset, endOffset(),
                 Contents.of(region.openFile(), region.position(), size()),
-                index, index.maxTimestampMs(nowMs), segment.epochs(), producers());
+                index, index.maxTimestampMs(nowMs), arrivalMs(nowMs), segment.epochs(), producers());
+    }
+
+    private long arrivalMs(long nowMs) throws IOException {
+        try {
+            return Math.min(nowMs, segment.disk().modifiedMs(segment.file()));
+        } catch (NoSuchFileException replacedByCompaction) {
+            return nowMs;
+        }
     }
 
     private SegmentIndex.Builder scan() throws IOException {

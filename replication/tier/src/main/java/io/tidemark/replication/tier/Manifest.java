@@ -1,5 +1,7 @@
 package io.tidemark.replication.tier;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.tidemark.common.id.OffsetAndEpoch;
 import io.tidemark.replication.objectstore.Contents;
 import io.tidemark.replication.objectstore.JsonObject;
@@ -16,29 +18,30 @@ import org.apache.kafka.common.TopicIdPartition;
  * {"format":1, "topic":"orders", "topicId":"...", "partition":0, "logStartOffset":0,
  *  "cleaned":{"endOffset":0, "firstTombstone":-1, "expiringBelow":0, "expiringSinceMs":0},
  *  "segments":[{"baseOffset":0, "endOffset":4711, "name":"...", "size":1073741824, "maxTimestampMs":1766400000000,
- *               "leaderEpochs":[{"epoch":3, "startOffset":0}], "hasProducers":true}]}
+ *               "arrivalMs":1766400000012, "leaderEpochs":[{"epoch":3, "startOffset":0}], "hasProducers":true}]}
  * </pre>
  */
 record Manifest(int format, String topic, String topicId, int partition, long logStartOffset,
         CleanedPart cleaned,
         List<Segment> segments) {
-    /** Its greatest size: some 150,000 segments. */
+    /** Its greatest size: some 140,000 segments. */
     private static final int MAX_BYTES = 32 << 20;
 
     /** A segment; the fields are those of {@link RemoteSegment}. */
     record Segment(long baseOffset, long endOffset, String name, int size, long maxTimestampMs,
-            List<Epoch> leaderEpochs, boolean hasProducers) {
+            @JsonSetter(nulls = Nulls.AS_EMPTY) long arrivalMs, List<Epoch> leaderEpochs, boolean hasProducers) {
         static Segment of(RemoteSegment from) {
             List<Epoch> epochs = from.leaderEpochs().stream()
                     .map(each -> new Epoch(each.leaderEpoch(), each.offset())).toList();
             return new Segment(from.baseOffset(), from.endOffset(), from.name(), from.size(),
-                    from.maxTimestampMs(), epochs, from.hasProducers());
+                    from.maxTimestampMs(), from.arrivalMs(), epochs, from.hasProducers());
         }
 
         RemoteSegment decode() {
             List<OffsetAndEpoch> epochs = leaderEpochs.stream()
                     .map(each -> new OffsetAndEpoch(each.startOffset, each.epoch)).toList();
-            return new RemoteSegment(baseOffset, endOffset, name, size, maxTimestampMs, epochs, hasProducers);
+            return new RemoteSegment(baseOffset, endOffset, name, size, maxTimestampMs, arrivalMs, epochs,
+                    hasProducers);
         }
     }
 

@@ -210,7 +210,8 @@ public record RemoteLog(long startOffset, List<RemoteSegment> segments, CleanedP
         long start = startOffset;
         for (RemoteSegment oldest : segments) {
             bytes -= oldest.size();
-            boolean isOld = retention.ms() >= 0 && nowMs - oldest.maxTimestampMs() > retention.ms();
+            boolean isOld = retention.hasExpired(oldest.maxTimestampMs(), nowMs)
+                    && (!retention.isFromArrival() || retention.hasExpired(oldest.arrivalMs(), nowMs));
             boolean isTooMuch = retention.bytes() >= 0 && bytes >= retention.bytes();
             if (!isOld && !isTooMuch)
                 break;

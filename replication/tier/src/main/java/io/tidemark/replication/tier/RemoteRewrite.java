@@ -85,7 +85,9 @@ final class RemoteRewrite implements AutoCloseable {
         RemoteSegment last = sources.getLast();
         return new SegmentCopy(sources.getFirst().baseOffset(), last.endOffset(),
                 Contents.of(file.file(), 0, size), built,
-                built.maxTimestampMs(last.maxTimestampMs()), RemoteLog.leaderEpochsOf(sources),
+                built.maxTimestampMs(last.maxTimestampMs()),
+                sources.stream().mapToLong(RemoteSegment::arrivalMs).max().orElseThrow(),
+                RemoteLog.leaderEpochsOf(sources),
                 RestartPoint.producersAfter(store, folder, last));
     }
 

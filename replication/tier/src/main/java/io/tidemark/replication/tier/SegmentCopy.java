@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param producers the snapshot of the producers' states at its end; null if there are none
  */
 record SegmentCopy(long baseOffset, long endOffset, Content batches, SegmentIndex index, long maxTimestampMs,
-        LeaderEpochs epochs, @Nullable ByteBuffer producers) {
+        long arrivalMs, LeaderEpochs epochs, @Nullable ByteBuffer producers) {
     /**
      * Stores its objects. Blocks.
      *
@@ -30,8 +30,7 @@ record SegmentCopy(long baseOffset, long endOffset, Content batches, SegmentInde
         if (producers != null)
             store.put(folder + name + ObjectNames.PRODUCERS, Contents.of(producers));
         return new RemoteSegment(baseOffset, endOffset, name, (int) batches.size(), maxTimestampMs,
-                ownEpochs(),
-                producers != null);
+                arrivalMs, ownEpochs(), producers != null);
     }
 
     private List<OffsetAndEpoch> ownEpochs() {

@@ -1,11 +1,14 @@
 package io.tidemark.replication.objectstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Manifests, indexes and the objects of the catalog carry a checksum. */
 class JsonChecksumTest {
@@ -26,6 +29,13 @@ class JsonChecksumTest {
                 assertThat(detected).hasMessageStartingWith("the object a ");
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"format\":1,\"topic\":\"orders\"}", "{\"format\":1,\"offset\":4711}"})
+    void aMissingFieldIsDamage(String json) {
+        assertThatThrownBy(() -> JsonObject.decode("a", StandardCharsets.UTF_8.encode(json), Sample.class))
+                .isInstanceOf(DamagedObjectException.class);
     }
 
     @Test

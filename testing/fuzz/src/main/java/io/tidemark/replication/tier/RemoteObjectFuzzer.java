@@ -64,8 +64,7 @@ public final class RemoteObjectFuzzer implements FuzzTarget {
 
     private static RemoteSegment segment(long offset, int epoch) {
         return new RemoteSegment(offset, offset + 2, ObjectNames.segment(offset, epoch, 1), BATCH.remaining(),
-                6,
-                List.of(new OffsetAndEpoch(offset, epoch)), true);
+                6, 6, List.of(new OffsetAndEpoch(offset, epoch)), true);
     }
 
     @Override

@@ -80,6 +80,12 @@ record PlannedTopic(RestoreTarget target, String savedName, Map<String, String> 
                                 ? parsed.value() : -1;
     }
 
+    /** Returns whether its retention will count from the restore, given this cluster's defaults. */
+    boolean isRetainedFromArrival(TopicConfig here) {
+        String own = config(TopicKeys.RETENTION_FROM_ARRIVAL_ENABLE);
+        return own.isEmpty() ? here.get(TopicKeys.RETENTION_FROM_ARRIVAL_ENABLE) : Boolean.parseBoolean(own);
+    }
+
     RestoredTopicSummary.Builder summary() {
         return RestoredTopicSummary.newBuilder().setTopic(name())
                 .setPartitionCount(target.getPartitionCount())

@@ -94,7 +94,8 @@ record RestorePlanner(BackupContext context, RestoreArguments arguments, Restore
     /** A topic whose records would expire is refused, and does not hold up the others. */
     private RestorePlan applyRetention(RestorePlan plan, BlockReader blocks) throws IOException {
         long nowMs = context.clock().wallMs();
-        RetentionForecast forecast = new RetentionForecast(plan, blocks, nowMs);
+        RetentionForecast forecast = new RetentionForecast(plan, blocks,
+                context.broker().images().settings().of(""), nowMs);
         if (arguments.getKeepExpiring()) {
             if (!forecast.losingAny().isEmpty())
                 outcome.warn("The records of " + RestorePlan.namesOf(forecast.losingAny())

@@ -4,17 +4,19 @@ import io.tidemark.broker.backup.store.BlockReader;
 import io.tidemark.broker.backup.store.LogExtent;
 import io.tidemark.broker.backup.store.PartitionId;
 import io.tidemark.broker.backup.store.SavedLog;
+import io.tidemark.common.config.TopicConfig;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 
 /**
  * What retention will delete of a restore, whose records keep their timestamps. A record expires <em>soon</em> if it has
- * less than a tenth of its retention time left.
+ * less than a tenth of its retention time left. That only threatens a topic whose retention goes by timestamps alone.
  */
 final class RetentionForecast {
     private static final int SOON_ONE_IN = 10;
@@ -56,9 +58,12 @@ final class RetentionForecast {
 
     private final long pointMs;
     private final long nowMs;
+    private final TopicConfig defaults;
     private final Map<Uuid, TopicForecast> bySavedId = new LinkedHashMap<>();
 
-    RetentionForecast(RestorePlan plan, BlockReader blocks, long nowMs) throws IOException {
+    RetentionForecast(RestorePlan plan, BlockReader blocks, TopicConfig defaults, long nowMs)
+            throws IOException {
+        this.defaults = defaults;
         this.nowMs = nowMs;
         pointMs = plan.timeMs();
         for (PlannedTopic each : plan.unfinished()) {
@@ -74,9 +79,14 @@ final class RetentionForecast {
 
     /** Returns the topics of whose restore retention would undo the most. */
     List<PlannedTopic> losingMost() {
-        return bySavedId.values().stream().filter(TopicForecast::losesMost).map(each -> each.topic).toList();
+        return byTimestamps().filter(TopicForecast::losesMost).map(each -> each.topic).toList();
     }
 
+    private Stream<TopicForecast> byTimestamps() {
+        return bySavedId.values().stream().filter(each -> !each.topic.isRetainedFromArrival(defaults));
+    }
+
+    /** Returns the topics with old records, also those that would get one more retention time. */
     List<PlannedTopic> losingAny() {
         return bySavedId.values().stream().filter(each -> each.losesMost() || each.losesSome())
                 .map(each -> each.topic).toList();
@@ -91,7 +101,7 @@ final class RetentionForecast {
     }
 
     Optional<String> warning() {
-        List<TopicForecast> affected = bySavedId.values().stream().filter(TopicForecast::losesSome).toList();
+        List<TopicForecast> affected = byTimestamps().filter(TopicForecast::losesSome).toList();
         return affected.stream().map(TopicForecast::firstLossMs).min(Long::compare)
                 .map(atMs -> "Retention may delete the oldest records of " + namesOf(affected)
                         + (atMs == nowMs ? " at once" : " from " + Instant.ofEpochMilli(atMs) + " on")

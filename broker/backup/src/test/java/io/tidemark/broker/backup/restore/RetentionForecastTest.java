@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.backup.point.ModelledBackup;
 import io.tidemark.broker.backup.store.RestorePoint;
+import io.tidemark.common.config.NodeConfigs;
+import io.tidemark.common.config.TopicDefaults;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.status.RestoreArguments;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Each record has the timestamp 1, and the point the time 1,000. */
@@ -37,10 +40,24 @@ class RetentionForecastTest {
         }
     }
 
+    @Test
+    void byDefaultRestoredRecordsGetAWholeRetentionTime() throws IOException {
+        RetentionForecast forecast = forecast("delete", 900, Map.of());
+        assertThat(forecast.losingMost()).isEmpty();
+        assertThat(forecast.warning()).isEmpty();
+        assertThat(forecast.losingAny()).hasSize(1);
+    }
+
     private RetentionForecast forecast(String policy, long retentionMs) throws IOException {
+        return forecast(policy, retentionMs, Map.of("log.retention.from.arrival.enable", "false"));
+    }
+
+    private RetentionForecast forecast(String policy, long retentionMs, Map<String, String> ofBrokers)
+            throws IOException {
         RestoreArguments arguments = RestoreArguments.newBuilder().putConfigs("cleanup.policy", policy)
                 .putConfigs("retention.ms", Long.toString(retentionMs)).build();
         return new RetentionForecast(RestorePlan.of(backup.blocks, point, arguments, ClusterImage.EMPTY),
-                backup.blocks, point.getTimeMs());
+                backup.blocks, new TopicDefaults(NodeConfigs.of(), Map.of(), ofBrokers).forTopic(Map.of()),
+                point.getTimeMs());
     }
 }

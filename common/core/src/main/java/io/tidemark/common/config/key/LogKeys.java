@@ -81,6 +81,10 @@ public final class LogKeys {
                     ms -> ms != 0)
             .dynamic().served()
             .doc("Segments whose newest record is older than this are deleted. A negative number means no limit.");
+    public static final ConfigKey<Boolean> LOG_RETENTION_FROM_ARRIVAL_ENABLE = TABLE
+            .flag("log.retention.from.arrival.enable", true).dynamic().served().own()
+            .doc("Whether retention counts from a record's arrival if its timestamp is older. With `false`, as in"
+                    + " Kafka, records with old timestamps are deleted within minutes of their write.");
     public static final ConfigKey<Long> LOG_RETENTION_BYTES = TABLE.bytes("log.retention.bytes", -1L)
             .dynamic().atLeast(-1).served()
             .doc("The oldest segments are deleted while a partition is larger than this; -1 means no "

@@ -69,6 +69,9 @@ public final class DeletionProtection {
             return Optional.of("a further cleanup.policy");
         if (before.get(TopicKeys.REMOTE_STORAGE_ENABLE) && !after.get(TopicKeys.REMOTE_STORAGE_ENABLE))
             return Optional.of("the deletion of its remote segments");
+        if (policies.contains("delete") && before.get(TopicKeys.RETENTION_FROM_ARRIVAL_ENABLE)
+                && !after.get(TopicKeys.RETENTION_FROM_ARRIVAL_ENABLE))
+            return Optional.of("retention by timestamps alone");
         List<ConfigKey<Long>> limits = new ArrayList<>();
         if (policies.contains("delete"))
             limits.addAll(List.of(TopicKeys.RETENTION_MS, TopicKeys.RETENTION_BYTES));

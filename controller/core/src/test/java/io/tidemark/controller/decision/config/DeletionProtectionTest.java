@@ -40,7 +40,7 @@ class DeletionProtectionTest {
 
     @ParameterizedTest
     @CsvSource({"TOPIC, orders, retention.ms=1", "TOPIC, orders, retention.bytes=1000000000",
-        "TOPIC, orders, cleanup.policy=compact",
+        "TOPIC, orders, cleanup.policy=compact", "TOPIC, orders, retention.from.arrival.enable=false",
         "TOPIC, orders, deletion.protection.enable=false retention.ms=1", "BROKER, '', log.retention.ms=1",
         "BROKER, 0, log.retention.bytes=1"})
     void nothingShortensItsRetention(ConfigResource.Type type, String name, String settings) {

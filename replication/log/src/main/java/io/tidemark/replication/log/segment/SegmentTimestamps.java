@@ -108,7 +108,10 @@ public final class SegmentTimestamps {
         return oldest < 0 ? modifiedMs() : oldest;
     }
 
-    /** The file's modification time; the current time if it lacks some batches, or has none. */
+    /**
+     * The file's modification time, which is when its last batch arrived; the current time if it lacks some batches, or
+     * has none. A time in the future stems from a wrong clock, and must not stop retention until it is reached.
+     */
     public long modifiedMs() throws IOException {
         if (modified != UNKNOWN)
             return modified;
@@ -119,7 +122,7 @@ public final class SegmentTimestamps {
                 && environment.disk().exists(segment.path());
         if (!isOnDisk)
             return environment.clock().wallMs();
-        modified = environment.disk().modifiedMs(segment.path());
+        modified = Math.min(environment.disk().modifiedMs(segment.path()), environment.clock().wallMs());
         return modified;
     }
 

@@ -18,6 +18,8 @@ import io.tidemark.broker.backup.store.SecretCipher;
 import io.tidemark.broker.backup.store.TransferWindow;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
+import io.tidemark.common.config.TopicConfig;
+import io.tidemark.common.config.TopicDefaults;
 import io.tidemark.common.config.key.Secret;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
@@ -56,6 +58,8 @@ public final class BackupFuzzer implements FuzzTarget {
             Events.unfenced(1, 1)), 3).after();
 
     private final NodeConfig config = NodeConfigs.of();
+    private final TopicConfig defaults = new TopicDefaults(config, Map.of(), Map.of())
+            .forTopic(Map.of("retention.from.arrival.enable", "false"));
 
     @Override
     public List<byte[]> validInputs() throws IOException {
@@ -122,7 +126,7 @@ public final class BackupFuzzer implements FuzzTarget {
 
     private boolean isRestored(BlockReader blocks, RestorePoint point) throws IOException, MalformedSnapshot {
         RestorePlan plan = RestorePlan.of(blocks, point, RestoreArguments.getDefaultInstance(), CLUSTER);
-        new RetentionForecast(plan, blocks, 10).warning();
+        new RetentionForecast(plan, blocks, defaults, 10).warning();
         RestoreTargets.Builder targets = RestoreTargets.newBuilder();
         plan.topics().forEach(each -> targets.addTopics(each.target()));
         return isDecided(BackupChange.newBuilder().setCreateTopics(targets))

@@ -263,18 +263,18 @@ class BackupIT {
     void aRestoreIsRefusedIfRetentionWouldDeleteItsRecords() throws Exception {
         create();
         Command.Ended refused = backup(cluster, "restore", "--topic", "orders", "--as", "expired", "--config",
-                "retention.ms=1");
+                "retention.ms=1", "--config", "retention.from.arrival.enable=false");
         assertThat(refused.exitCode()).isOne();
         assertThat(refused.err()).contains("--config retention.ms=-1", "--allow-expiry");
         assertThat(admin.listTopics().names().get()).doesNotContain("expired");
 
         InProcessCommand.run(cluster, "backup", "restore", "--topic", "orders", "--as", "expired", "--config",
-                "retention.ms=1", "--allow-expiry", "--dry-run");
+                "retention.ms=1", "--config", "retention.from.arrival.enable=false", "--allow-expiry", "--dry-run");
     }
 
     @Test
     @Order(4)
-    void aNewPointOfNearlyExpiredRecordsIsRefusedToo() throws Exception {
+    void aNewPointOfNearlyExpiredRecordsIsRefusedUnlessRetentionCountsFromArrival() throws Exception {
         admin.createTopics(List.of(new NewTopic("aged", 1, (short) 3))).all().get();
         try (var producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers()),
@@ -284,8 +284,9 @@ class BackupIT {
         }
         create();
 
-        assertThat(backup(cluster, "restore", "--topic", "aged", "--as", "old").err())
-                .contains("--allow-expiry");
+        assertThat(backup(cluster, "restore", "--topic", "aged", "--as", "old", "--config",
+                "retention.from.arrival.enable=false").err()).contains("--allow-expiry");
+        InProcessCommand.run(cluster, "backup", "restore", "--topic", "aged", "--as", "old", "--dry-run");
     }
 
     @Test

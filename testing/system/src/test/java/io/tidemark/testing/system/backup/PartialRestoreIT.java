@@ -129,7 +129,8 @@ class PartialRestoreIT {
     @Order(3)
     void aShortRetentionHoldsUpNoOtherTopic() throws Exception {
         admin.createTopics(
-                List.of(new NewTopic("log-short", 1, (short) 1).configs(Map.of("retention.ms", "3600000")),
+                List.of(new NewTopic("log-short", 1, (short) 1).configs(
+                        Map.of("retention.ms", "3600000", "retention.from.arrival.enable", "false")),
                         new NewTopic("log-long", 1, (short) 1)))
                 .all().get();
         try (var producer = producer(Map.of())) {

@@ -148,7 +148,8 @@ public final class StoreRegistration implements StoreWriter {
 
     private void renew() throws IOException {
         Optional<WriterLease> stored = check();
-        WriterState next = state.next(identify(), runId, stored.map(WriterLease::runId).orElse(""));
+        WriterState current = isRegistered ? state : state.on(files.mounts(), clock.wallMs());
+        WriterState next = current.next(identify(), runId, stored.map(WriterLease::runId).orElse(""));
         try {
             files.write(next);
             state = next;
@@ -258,6 +259,11 @@ public final class StoreRegistration implements StoreWriter {
         Refusal last = refusal;
         if (last != null)
             throw new ReplacedLeaderException(last.reason);
+    }
+
+    @Override
+    public long mayBeCopyUntilMs() {
+        return state.mayBeCopyUntilMs();
     }
 
     @Override

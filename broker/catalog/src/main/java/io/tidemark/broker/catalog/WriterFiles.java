@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Keeps the {@link WriterState} in each log directory, so that it outlives the failure of one. Blocks. */
 public record WriterFiles(Disk disk, List<Path> directories) {
@@ -41,6 +42,11 @@ public record WriterFiles(Disk disk, List<Path> directories) {
                     "Failed to read " + String.join(", ", failures) + ": delete a damaged file, or remove a"
                             + " failed disk from log.dirs.");
         return found.stream().max(Comparator.comparingLong(WriterState::generation));
+    }
+
+    /** Returns a text that changes with each boot of the machine, and each mount of a directory. */
+    String mounts() {
+        return directories.stream().map(disk::mountId).collect(Collectors.joining(" ", disk.bootId() + " ", ""));
     }
 
     /** Fails if no directory has stored the state. */

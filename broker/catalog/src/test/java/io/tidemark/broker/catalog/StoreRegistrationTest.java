@@ -100,6 +100,26 @@ class StoreRegistrationTest {
     }
 
     @Test
+    void forADayAfterARebootABrokerAllowsForBeingAMachineImage() throws IOException {
+        assertThat(original().mayBeCopyUntilMs()).isZero();
+        assertThat(mayBeCopyUntilMsAfterRestart()).isZero();
+
+        disk.powerFailure(new SeededRandomness(1));
+        disk.restart();
+        long untilMs = scheduler.clock().wallMs() + WriterState.MAY_BE_COPY_MS;
+        assertThat(mayBeCopyUntilMsAfterRestart()).isEqualTo(untilMs);
+        scheduler.runForMs(INTERVAL_MS, 100);
+        assertThat(mayBeCopyUntilMsAfterRestart()).isEqualTo(untilMs);
+    }
+
+    private long mayBeCopyUntilMsAfterRestart() throws IOException {
+        disk.syncFileSystem(Path.of("/"));
+        StoreRegistration writer = start(store, files("/data"), true);
+        writer.verify();
+        return writer.mayBeCopyUntilMs();
+    }
+
+    @Test
     void aCopyThatStartsWhileTheOriginalIsStoppedLeavesItTheStore() throws Exception {
         original();
         WriterFiles copy = copyOfTheFiles();

@@ -21,6 +21,7 @@ import io.tidemark.sim.SimulatedShard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.TopicIdPartition;
 
@@ -117,7 +118,10 @@ final class SharedStore {
         }
     }
 
-    /** Checks that after a sweep each partition has one claim, one manifest, its segments, and nothing else. */
+    /**
+     * Checks that after a sweep each partition has one claim, one manifest, its segments, and nothing else, except
+     * what stays for a day after a power failure.
+     */
     void requireNoOrphans() {
         for (SimulatedPartition partition : world.partitions) {
             for (long untilMs = world.nowMs() + MAX_TIDYING_MS; hasOrphans(partition.id()); world
@@ -131,8 +135,15 @@ final class SharedStore {
     }
 
     private boolean hasOrphans(TopicIdPartition partition) {
-        long objects = sweep(partition).names().stream().filter(each -> !each.endsWith(".snapshot")).count();
-        return objects != 3 + 2L * contentOf(partition).segmentCount();
+        PartitionFolder left = sweep(partition);
+        try {
+            Set<String> former = left.formerObjects();
+            long objects = left.names().stream()
+                    .filter(each -> !each.endsWith(".snapshot") && !former.contains(each)).count();
+            return objects != 3 + 2L * contentOf(partition).segmentCount();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns how many requests have failed. */

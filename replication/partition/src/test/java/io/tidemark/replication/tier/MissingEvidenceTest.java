@@ -132,7 +132,10 @@ class MissingEvidenceTest {
         assertThat(FolderRepair.of(replica.store, TieredReplica.LOCATION).rebuild()).isEmpty();
         replica.delete(List.of(manifest()));
         repair();
-        assertThat(replica.remote()).isEqualTo(lost);
+        // Only a manifest has the arrivals; the times of the objects take their place.
+        assertThat(replica.remote()).usingRecursiveComparison().ignoringFields("segments.arrivalMs")
+                .isEqualTo(lost);
+        assertThat(replica.remote().segments()).allMatch(each -> each.arrivalMs() > 0);
     }
 
     @Test
@@ -186,7 +189,7 @@ class MissingEvidenceTest {
     @Test
     void aManifestThatAListingHasHiddenIsNotLeftBehind() throws IOException {
         replica.claim(50);
-        RemotePartition objects = new RemotePartition(replica.faulty, replica.writer, TieredReplica.LOCATION,
+        RemotePartition objects = new RemotePartition(replica.faulty, replica.writer, replica.it.scheduler.clock(), TieredReplica.LOCATION,
                 51);
         objects.load(RemotePartition.LocalLog.none(), found -> found);
         replica.faulty.shortenListings(1, FaultyStore::withoutNewestManifest);

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /** Two clusters have the same partition in one store. */
 class SharedPrefixTest {
+    private static final int GRACE_MS = 300_000;
+
     private final TieredReplica first = new TieredReplica(CONFIG);
 
     private TieredReplica other(String clusterId) {
@@ -115,6 +117,50 @@ class SharedPrefixTest {
         first.settle();
         assertThat(first.offsetsFrom(0)).isEqualTo(range(0, 100));
         assertChangesNothing(first, "a copy");
+    }
+
+    /** Runs a copy of the first replica's disks that deletes all of its records, while the first one is stopped. */
+    private TieredReplica trialThatDeletesEverything() throws IOException {
+        fill();
+        TieredReplica trial = other("cluster");
+        trial.writer.setMayBeCopyUntilMs(trial.nowMs() + GRACE_MS);
+        trial.lead(2);
+        trial.reconfigure(CONFIG.with(new Retention(-1, 0)));
+        trial.settle();
+        assertThat(trial.remote().isEmpty()).isTrue();
+        return trial;
+    }
+
+    @Test
+    void theOriginalReadsAndTakesBackWhatAMachineImageHasDeleted() throws IOException {
+        trialThatDeletesEverything();
+        assertThat(first.folder().orphans(true)).noneMatch(ObjectNames::isOfSegment);
+        first.writer.setReplaced(true);
+        first.it.restart();
+        first.lead(2);
+        first.settle();
+        assertThat(first.offsetsFrom(0)).isEqualTo(range(0, 100));
+
+        FolderRepair.of(first.store, TieredReplica.LOCATION).takeOver(first.it.log.logStartOffset()).change()
+                .run();
+        first.writer.setReplaced(false);
+        first.retry();
+        assertThat(first.status().problem()).isNull();
+        assertThat(first.offsetsFrom(0)).isEqualTo(range(0, 100));
+    }
+
+    @Test
+    void whatAMachineImageHasDeletedStaysUnderLaterLeadersUntilItsTimeHasPassed() throws IOException {
+        TieredReplica trial = trialThatDeletesEverything();
+        List<String> kept = trial.segmentObjects();
+        trial.writer.setMayBeCopyUntilMs(0);
+        trial.it.follow(2, 3);
+        trial.lead(4);
+        trial.settle();
+        assertThat(trial.segmentObjects()).isNotEmpty().isEqualTo(kept);
+
+        trial.it.passMs(GRACE_MS);
+        trial.assertNothingIsLeftOver();
     }
 
     @Test

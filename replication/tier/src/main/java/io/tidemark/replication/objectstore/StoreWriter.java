@@ -25,6 +25,12 @@ public interface StoreWriter {
     /** Fails if the last check has found a copy of this broker in its place. Does not block. */
     void requireNotReplaced() throws ReplacedLeaderException;
 
+    /**
+     * Returns until when this broker must allow for being a machine image of another one, since its disks were mounted
+     * anew. Known after {@link #verify}.
+     */
+    long mayBeCopyUntilMs();
+
     /** Returns whether a token is that of this process, or of an earlier one on its disks. */
     boolean isOwn(Token token);
 

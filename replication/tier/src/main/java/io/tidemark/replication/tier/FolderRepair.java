@@ -100,7 +100,8 @@ public record FolderRepair(TopicIdPartition partition, PartitionFolder listing) 
      */
     public Plan takeOver(long localStartOffset) throws IOException {
         RemoteLog found = listing.log();
-        RemoteLog kept = found.before(localStartOffset);
+        RemoteLog kept = FormerLogs.longestBefore(localStartOffset, listing, found)
+                .orElse(found.before(localStartOffset));
         List<RemoteSegment> others = found.segmentsFrom(localStartOffset);
         return new Plan(kept, () -> {
             if (!others.isEmpty())

@@ -95,7 +95,8 @@ public final class LeaderTier {
             Replica replica) {
         this.shared = shared;
         this.partition = location.partition();
-        this.objects = new RemotePartition(shared.store(), shared.writer(), location, leaderEpoch);
+        this.objects = new RemotePartition(shared.store(), shared.writer(), shared.clock(), location,
+                leaderEpoch);
         this.cleaner = new RemoteCleaner(shared, partition, objects);
         this.replica = replica;
         this.backoff = Transfers.backoff(shared.randomness());

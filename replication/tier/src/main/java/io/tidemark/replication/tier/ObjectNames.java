@@ -15,6 +15,7 @@ import org.apache.kafka.common.Uuid;
  *       owner                                    a copy of that one ({@link PartitionClaim})
  *       manifest-LEADEREPOCH-NUMBER              the segments; the last one counts
  *       diverged-LEADEREPOCH-NUMBER              segments whose history an unclean election has ended
+ *       former-LEADEREPOCH-SECONDS               segments that stay until that time ({@link FormerLogs})
  *       BASEOFFSET-LEADEREPOCH-UNIQUE.log        batches of a segment
  *       BASEOFFSET-LEADEREPOCH-UNIQUE.index      where they are, and the aborted transactions
  *       BASEOFFSET-LEADEREPOCH-UNIQUE.snapshot   the producers' states at its end, if there are any
@@ -30,6 +31,7 @@ public final class ObjectNames {
     public static final String OWNER = "owner";
     static final String MANIFEST = "manifest-";
     static final String DIVERGED = "diverged-";
+    static final String FORMER = "former-";
     public static final String LOG = ".log";
     static final String INDEX = ".index";
     static final String PRODUCERS = ".snapshot";
@@ -39,7 +41,7 @@ public final class ObjectNames {
 
     /** The names that leaders write; one of the groups is the leader epoch. */
     private static final Pattern NAME = Pattern.compile(
-            "leader-(\\d{10})|(?:manifest|diverged)-(\\d{10})-\\d{10}|\\d{20}-(\\d{1,10})-[0-9a-f]{8}(?:\\.[a-z]+)?");
+            "leader-(\\d{10})|(?:manifest|diverged|former)-(\\d{10})-\\d{10}|\\d{20}-(\\d{1,10})-[0-9a-f]{8}(?:\\.[a-z]+)?");
 
     private ObjectNames() {}
 
@@ -52,7 +54,7 @@ public final class ObjectNames {
         return LEADER + padded(leaderEpoch, 10);
     }
 
-    /** @param kind {@link #MANIFEST} or {@link #DIVERGED} */
+    /** @param kind {@link #MANIFEST}, {@link #DIVERGED} or {@link #FORMER} */
     static String numbered(String kind, int leaderEpoch, long number) {
         return kind + padded(leaderEpoch, 10) + "-" + padded(number, 10);
     }

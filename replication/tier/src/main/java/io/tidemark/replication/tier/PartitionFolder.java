@@ -118,6 +118,14 @@ public record PartitionFolder(ObjectStore store, String folder, List<String> nam
         return listed;
     }
 
+    /** Returns the names of the {@linkplain FormerLogs former logs}, and of the objects that only these still list. */
+    public Set<String> formerObjects() throws IOException {
+        Set<String> objects = listedBy(named(ObjectNames.FORMER));
+        if (!objects.isEmpty())
+            objects.removeAll(listedBy(last(MANIFEST).stream().toList()));
+        return objects;
+    }
+
     /**
      * Returns the objects of replaced leaders that no leader will ever list. The present leader is left alone: it may be
      * uploading, and removes its own remains.
@@ -134,6 +142,7 @@ public record PartitionFolder(ObjectStore store, String folder, List<String> nam
                 .toList();
         Set<String> kept = listedBy(manifests);
         manifests.forEach(each -> kept.add(ObjectNames.leader(epochOf(each))));
+        kept.addAll(formerObjects());
         if (!withDiverged)
             kept.addAll(listedBy(named(DIVERGED)));
         return names.stream().filter(each -> !kept.contains(each))

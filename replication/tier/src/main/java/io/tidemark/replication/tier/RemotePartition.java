@@ -1,14 +1,17 @@
 package io.tidemark.replication.tier;
 
 import static io.tidemark.replication.tier.ObjectNames.DIVERGED;
+import static io.tidemark.replication.tier.ObjectNames.FORMER;
 import static io.tidemark.replication.tier.ObjectNames.LEADER;
 import static io.tidemark.replication.tier.ObjectNames.MANIFEST;
 import static io.tidemark.replication.tier.ObjectNames.OWNER;
 import static io.tidemark.replication.tier.ObjectNames.epochOf;
 
+import io.tidemark.common.port.Clock;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore;
+import io.tidemark.replication.objectstore.ReplacedLeaderException;
 import io.tidemark.replication.objectstore.StoreWriter;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -51,11 +54,14 @@ public final class RemotePartition {
     }
 
     private final ObjectStore store;
+    private final StoreWriter writer;
+    private final Clock clock;
     private final TopicIdPartition partition;
     private final int leaderEpoch;
     private final String folder;
     private final PartitionClaim claim;
     private LocalLog local = LocalLog.none();
+    private FormerLogs former = FormerLogs.NONE;
 
     /** The number of the next manifest of this leader epoch. */
     private long nextNumber;
@@ -70,9 +76,11 @@ public final class RemotePartition {
     /** Whether a request has failed, so that only a listing shows which objects there are. */
     private boolean mayHaveOrphans;
 
-    public RemotePartition(ObjectStore store, StoreWriter writer, RemoteLocation location,
+    public RemotePartition(ObjectStore store, StoreWriter writer, Clock clock, RemoteLocation location,
             int leaderEpoch) {
         this.store = store;
+        this.writer = writer;
+        this.clock = clock;
         this.partition = location.partition();
         this.leaderEpoch = leaderEpoch;
         this.folder = location.folder();
@@ -97,6 +105,7 @@ public final class RemotePartition {
             PartitionFolder listing = begin(own.isNone());
             RemoteLog found = new FolderRepair(partition, listing).withLaterSegments(listing.log(),
                     own.startOffset);
+            keepFormer(listing, found);
             RemoteLog log = usable.apply(found);
             if (!found.isEmpty() && log.endOffset() < found.endOffset())
                 keepDiverged(new RemoteLog(log.endOffset(), found.segmentsFrom(log.endOffset())));
@@ -108,6 +117,17 @@ public final class RemotePartition {
         } catch (DamagedObjectException e) {
             throw withRemedy(e);
         }
+    }
+
+    private void keepFormer(PartitionFolder listing, RemoteLog found) throws IOException {
+        long nowMs = clock.wallMs();
+        long untilMs = writer.mayBeCopyUntilMs();
+        former = FormerLogs.in(listing, nowMs);
+        if (untilMs <= nowMs || found.isEmpty() || FormerLogs.isIn(listing, untilMs))
+            return;
+        String name = FormerLogs.name(leaderEpoch, untilMs);
+        Manifest.write(store, folder + name, partition, found);
+        former = former.with(name, found);
     }
 
     private DamagedObjectException withRemedy(DamagedObjectException damage) {
@@ -136,8 +156,20 @@ public final class RemotePartition {
      * now, these records were uploaded before the two parted. Returns nothing if the store does not reach that far.
      */
     Optional<RemoteLog> view(long localStartOffset) throws IOException {
-        RemoteLog log = PartitionFolder.manifests(store, folder).log().before(localStartOffset);
-        return log.endOffset() == localStartOffset ? Optional.of(log) : Optional.empty();
+        // A leader that was merely succeeded must not serve records again that its own cluster has deleted.
+        PartitionFolder formerLogs = isReplacedByCopy() ? PartitionFolder.list(store, folder, FORMER)
+                : new PartitionFolder(store, folder, List.of());
+        return FormerLogs.longestBefore(localStartOffset, formerLogs,
+                PartitionFolder.manifests(store, folder).log());
+    }
+
+    private boolean isReplacedByCopy() {
+        try {
+            writer.requireNotReplaced();
+            return false;
+        } catch (ReplacedLeaderException replaced) {
+            return true;
+        }
     }
 
     /** Lists segments that this leader does not use in a manifest of their own, so that an operator can find them. */
@@ -207,15 +239,19 @@ public final class RemotePartition {
 
     /** Whether {@link #deleteUnlisted} has something to do. */
     boolean hasUnlisted() {
-        return mayHaveOrphans || !obsolete.isEmpty();
+        return mayHaveOrphans || !obsolete.isEmpty() || hasFormerExpired();
+    }
+
+    private boolean hasFormerExpired() {
+        return clock.wallMs() >= former.untilMs();
     }
 
     /** Deletes what the manifest does not list: earlier manifests and their segments, and remains of failed uploads. */
     void deleteUnlisted() throws IOException {
-        List<String> names = mayHaveOrphans ? findOrphans() : List.copyOf(obsolete);
+        List<String> names = mayHaveOrphans || hasFormerExpired() ? findOrphans() : List.copyOf(obsolete);
         obsolete.clear();
         mayHaveOrphans = true;
-        delete(names);
+        delete(names.stream().filter(each -> !former.objects().contains(each)).toList());
         mayHaveOrphans = false;
     }
 
@@ -229,6 +265,7 @@ public final class RemotePartition {
             save(saved); // it is lost, or the listing is incomplete
             listing = claim.list();
         }
+        former = FormerLogs.in(listing, clock.wallMs());
         Set<String> kept = listing.listedBy(listing.named(DIVERGED));
         kept.addAll(objectsOf(saved));
         kept.addAll(List.of(manifest, ObjectNames.leader(leaderEpoch)));
@@ -266,7 +303,8 @@ public final class RemotePartition {
     /** Deletes manifests first, so that each one that exists has all of its segments. */
     private void delete(Collection<String> names) throws IOException {
         for (boolean manifests : List.of(true, false)) {
-            List<String> some = names.stream().filter(each -> each.startsWith(MANIFEST) == manifests)
+            List<String> some = names.stream()
+                    .filter(each -> (each.startsWith(MANIFEST) || each.startsWith(FORMER)) == manifests)
                     .map(each -> folder + each).toList();
             if (!some.isEmpty())
                 store.delete(some);

@@ -66,7 +66,7 @@ public record RestartPoint(long offset, @Nullable ByteBuffer producers) {
      */
     public static RestartPoint ofLeader(ShardTier tier, RemoteLocation location, int leaderEpoch)
             throws IOException {
-        RemoteLog log = new RemotePartition(tier.store(), tier.writer(), location, leaderEpoch)
+        RemoteLog log = new RemotePartition(tier.store(), tier.writer(), tier.clock(), location, leaderEpoch)
                 .load(RemotePartition.LocalLog.none(), RemoteLog::withoutProducers);
         return new RestartPoint(log.endOffset(), null);
     }

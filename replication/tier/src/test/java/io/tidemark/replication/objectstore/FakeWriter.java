@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class FakeWriter implements StoreWriter {
     private final Token token;
     private final AtomicBoolean isReplaced = new AtomicBoolean();
+    private volatile long mayBeCopyUntilMs;
 
     public FakeWriter(String clusterId, String writerId) {
         token = new Token(clusterId, writerId, writerId);
@@ -26,6 +27,15 @@ public final class FakeWriter implements StoreWriter {
     public void requireNotReplaced() throws ReplacedLeaderException {
         if (isReplaced.get())
             throw new ReplacedLeaderException("a copy has taken its place");
+    }
+
+    public void setMayBeCopyUntilMs(long timeMs) {
+        mayBeCopyUntilMs = timeMs;
+    }
+
+    @Override
+    public long mayBeCopyUntilMs() {
+        return mayBeCopyUntilMs;
     }
 
     @Override

@@ -62,6 +62,7 @@ tls:
 # Logins by SCRAM-SHA-512, and ACLs. Needs TLS.
 auth:
   enabled: false
+  allowUnauthenticated: false # in place of enabled: whoever reaches a broker may read and delete all data
   allowRemoval: false         # lets these values switch off logins that the cluster had
   superUsers: []              # names
   # - name: billing

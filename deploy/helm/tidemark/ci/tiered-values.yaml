@@ -9,3 +9,4 @@ topics:
   - name: history
     partitions: 1
     config: {remote.storage.enable: true, segment.bytes: 1048576, local.retention.ms: 1000}
+auth: {allowUnauthenticated: true}

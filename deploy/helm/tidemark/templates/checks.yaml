@@ -74,3 +74,7 @@
 {{- end }}
 {{- end }}
 {{- end }}
+
+{{- if and .Release.IsInstall (not (or .Values.auth.enabled .Values.auth.allowUnauthenticated .Values.external.allowUnauthenticated)) }}
+{{- fail "Every pod of this Kubernetes cluster could read and delete all data. Set auth.enabled, or auth.allowUnauthenticated." }}
+{{- end }}

@@ -57,6 +57,7 @@ class ChartTemplatesTest {
             secured   | auth.users[1].acls[0].denny=true   | not allowed
             plain     | config.x=9223372036854775807       | schema
             plain     | external.enabled=true              | Set auth.enabled
+            plain     | auth.allowUnauthenticated=false    | or auth.allowUnauthenticated
             plain     | auth.enabled=true                  | need tls.enabled
             plain     | tls.existingSecret=keys            | need tls.enabled
             plain     | tls.enabled=true                   | needs either

@@ -32,7 +32,7 @@ final class ConfigurationPage {
 
             A node is configured by one file in the form of Kafka's `server.properties`: `scripts/tidemark node FILE`. \
             Names, types and units are Kafka's, so a file that was written for Kafka is read here. An empty file is enough for \
-            a single node.
+            a single node that serves this machine.
 
             **How the file is read.** Java's properties syntax, in UTF-8, or in UTF-16 as Windows saves it. Blanks \
             around a value do not count, quotes do, and a comment needs a line of its own. Placeholders of \

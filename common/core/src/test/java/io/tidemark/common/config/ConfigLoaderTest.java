@@ -32,13 +32,19 @@ class ConfigLoaderTest {
     Path directory;
 
     @Test
+    void aNodeThatAdvertisesAnAddressListensOnAllOfThem() throws Exception {
+        assertThat(load("advertised.listeners=PLAINTEXT://kafka-1:9092").config().listeners().ofClients())
+                .hasToString("[PLAINTEXT://:9092]");
+    }
+
+    @Test
     void anEmptyFileIsAWholeNode() throws Exception {
         NodeConfig config = load("").config();
         assertThat(config.nodeId()).isEqualTo(1);
         assertThat(config.roles()).isEqualTo(Set.of(NodeConfig.Role.BROKER, NodeConfig.Role.CONTROLLER));
-        assertThat(config.listeners().ofClients()).hasToString("[PLAINTEXT://:9092]");
+        assertThat(config.listeners().ofClients()).hasToString("[PLAINTEXT://127.0.0.1:9092]");
         assertThat(config.listeners().ofControllers()).hasToString("[CONTROLLER://:9093]");
-        assertThat(config.listeners().advertised()).hasToString("[PLAINTEXT://:9092]");
+        assertThat(config.listeners().advertised()).hasToString("[PLAINTEXT://127.0.0.1:9092]");
         assertThat(config.listeners().interBroker()).isEqualTo("PLAINTEXT");
         assertThat(config.voters()).containsExactly(new Voter(1, "localhost", 9093));
         assertThat(config.logDirs()).containsExactly(directory.resolve("data"));

@@ -106,7 +106,7 @@ class TopicConfigTest {
                 .containsExactly(origin(ConfigSource.DEFAULT_CONFIG, "broker.heartbeat.interval.ms", 200));
         assertThat(
                 ConfigSynonyms.ofBroker(ListenerKeys.LISTENERS, node, Map.of(), Map.of()).getLast().value())
-                .containsExactly("PLAINTEXT://:9092", "CONTROLLER://:9093");
+                .containsExactly("PLAINTEXT://127.0.0.1:9092", "CONTROLLER://:9093");
     }
 
     @Test

@@ -24,7 +24,7 @@ record BitnamiStorage(NodeConfig config, Optional<String> clusterId) {
 
     /** Formats the directories of a new node. A node that has data keeps its cluster id, as in Bitnami's image. */
     void prepare() throws CommandException {
-        List<Path> used = KafkaStorage.directories(config).stream().filter(DataDirectory::hasData).toList();
+        List<Path> used = KafkaStorage.directories(config).stream().filter(KafkaStorage::hasData).toList();
         if (used.isEmpty() && clusterId.isPresent())
             KafkaStorage.formatNew(config, clusterId.get());
         for (Path directory : used) {

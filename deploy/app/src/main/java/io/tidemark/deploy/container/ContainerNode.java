@@ -5,6 +5,7 @@ import io.tidemark.cli.PrivateFiles;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.system.SystemClock;
 import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.deploy.storage.KafkaStorage;
@@ -29,6 +30,7 @@ public final class ContainerNode {
     private static final Path OWN_FILE = Path.of("/etc/tidemark/server.properties");
     /** Tells {@code tidemark-health} the port of the check. */
     private static final String PORT_FILE = "tidemark-health.port";
+    private static final String ROLES = ListenerKeys.PROCESS_ROLES.name();
     private static final Logger LOG = LoggerFactory.getLogger(ContainerNode.class);
 
     private final Map<String, String> environment = System.getenv();
@@ -43,15 +45,29 @@ public final class ContainerNode {
         return Boolean.parseBoolean(System.getenv("TIDEMARK_CONTAINER")) ? new ContainerNode() : null;
     }
 
-    /** Writes the node's file, unless the operator has, and checks the variables that do not end up in it. */
-    public void configure(Path file, Map<String, String> overrides) throws CommandException, IOException {
+    /**
+     * Writes the node's file, unless the operator has, and checks the variables that do not end up in it.
+     *
+     * @return the overrides with which the file is to be loaded
+     */
+    public Map<String, String> configure(Path file, Map<String, String> overrides)
+            throws CommandException, IOException {
         if (configures)
             write(file);
         if (!Files.isRegularFile(file) || !Files.isReadable(file))
-            return; // The loader reports that, with a remedy.
+            return overrides; // The loader reports that, with a remedy.
         Map<String, String> settings = new HashMap<>(PropertiesFile.read(file));
         settings.putAll(overrides);
         new UnreadVariables(environment, settings).check().forEach(LOG::warn);
+        return reachable(settings, overrides);
+    }
+
+    /** Without listeners and roles, a node stays on loopback, which nothing outside its container reaches. */
+    static Map<String, String> reachable(Map<String, String> settings, Map<String, String> overrides) {
+        Map<String, String> all = new HashMap<>(overrides);
+        if (!settings.containsKey(ListenerKeys.LISTENERS.name()) && !settings.containsKey(ROLES))
+            all.put(ROLES, "broker,controller");
+        return all;
     }
 
     private void write(Path file) throws CommandException, IOException {

@@ -1,11 +1,11 @@
 package io.tidemark.deploy.container;
 
+import static io.tidemark.deploy.storage.KafkaStorage.hasData;
+
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.system.OsDisk;
-import io.tidemark.controller.storage.SegmentLogStorage;
+import io.tidemark.deploy.storage.KafkaStorage;
 import io.tidemark.replication.directory.KafkaDirectories;
-import io.tidemark.replication.directory.MetaProperties;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ record DataDirectory(Path root, Mounts mounts) {
     }
 
     Path choose() throws CommandException {
-        List<Path> used = candidates().stream().filter(DataDirectory::hasData).toList();
+        List<Path> used = candidates().stream().filter(KafkaStorage::hasData).toList();
         List<Path> ours = used.stream().filter(DataDirectory::hasOurData).toList();
         if (ours.size() > 1)
             throw new CommandException(
@@ -77,11 +77,6 @@ record DataDirectory(Path root, Mounts mounts) {
 
     private List<Path> volumes() {
         return candidates().stream().filter(mounts::keeps).toList();
-    }
-
-    static boolean hasData(Path directory) {
-        return Files.exists(directory.resolve(MetaProperties.FILE_NAME))
-                || Files.exists(directory.resolve(SegmentLogStorage.DIRECTORY_NAME));
     }
 
     /** Returns a sentence for the operator if the data in a directory ends with the container. */

@@ -104,14 +104,15 @@ public final class NodeProcess {
     }
 
     private NodeConfig configOnHost() throws CommandException {
-        NodeConfig config = config();
-        HostChecks.ofProcess().warnings(KafkaStorage.directories(config)).forEach(LOG::warn);
+        NodeConfig config = config(overrides);
+        List<Path> directories = KafkaStorage.directories(config);
+        HostChecks.ofProcess().warnings(directories).forEach(LOG::warn);
+        KnownVolumes.ofProcess().check(directories);
         return config;
     }
 
     private NodeConfig configIn(ContainerNode container) throws CommandException, IOException {
-        container.configure(file, overrides);
-        NodeConfig config = config();
+        NodeConfig config = config(container.configure(file, overrides));
         container.prepare(config);
         return config;
     }
@@ -122,9 +123,9 @@ public final class NodeProcess {
                 SystemRandomness.INSTANCE, faults, LogbackLevels.ofProcess(), ProductVersion.read(), stop));
     }
 
-    private NodeConfig config() throws CommandException {
+    private NodeConfig config(Map<String, String> allOverrides) throws CommandException {
         try {
-            ConfigLoader.Loaded loaded = configLoader().load(file, overrides);
+            ConfigLoader.Loaded loaded = configLoader().load(file, allOverrides);
             loaded.warnings().forEach(LOG::warn);
             return loaded.config();
         } catch (ConfigException e) {

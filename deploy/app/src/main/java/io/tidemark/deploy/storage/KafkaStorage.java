@@ -6,8 +6,11 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.system.IoReason;
 import io.tidemark.common.system.OsDisk;
 import io.tidemark.common.system.SystemRandomness;
+import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.replication.directory.KafkaDirectories;
+import io.tidemark.replication.directory.MetaProperties;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +55,12 @@ public final class KafkaStorage extends ConsoleCommand {
         Optional<String> foreign = KafkaDirectories.refusal(OsDisk.INSTANCE, directories(config));
         if (foreign.isPresent())
             throw new CommandException(foreign.get());
+    }
+
+    /** Returns whether a directory was formatted, or has a metadata log. */
+    public static boolean hasData(Path directory) {
+        return Files.exists(directory.resolve(MetaProperties.FILE_NAME))
+                || Files.exists(directory.resolve(SegmentLogStorage.DIRECTORY_NAME));
     }
 
     /** The log directories and that of the metadata log, each once and in order. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.config.NodeConfigs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,13 @@ class ContainerSettingsTest {
                 lines(Map.of("KAFKA_LISTENER_NAME_" + variable, "x", "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP",
                         "OUTER_TLS:SSL, IN-HOUSE:SSL,USERS:SASL_SSL,A_B:SSL,A-B:SSL")))
                 .contains("listener.name." + key + "=x");
+    }
+
+    @Test
+    void aNodeWithoutListenersIsReachableFromOutsideItsContainer() {
+        String[] lines = ContainerNode.reachable(Map.of("num.partitions", "3"), Map.of()).entrySet().stream()
+                .map(Object::toString).toArray(String[]::new);
+        assertThat(NodeConfigs.of(lines).listeners().ofClients()).hasToString("[PLAINTEXT://:9092]");
     }
 
     @Test

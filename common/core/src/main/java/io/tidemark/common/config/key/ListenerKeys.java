@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The keys for a node's identity, its listeners and its network limits. */
 public final class ListenerKeys {
@@ -36,10 +37,12 @@ public final class ListenerKeys {
             .doc("The rack or availability zone of the node. Replicas of a partition are spread over"
                     + " racks, and consumers may read from their own.");
     public static final ConfigKey<List<String>> LISTENERS = TABLE.key("listeners", ValueType.LIST)
-            .derived("PLAINTEXT://:9092 for a broker, CONTROLLER://:9093 for a controller, both for both",
+            .derived("PLAINTEXT://:9092 for a broker, CONTROLLER://:9093 for a controller, both for both; the first"
+                    + " on 127.0.0.1 if no roles, controllers or advertised listeners are set either",
                     ListenerKeys::listenersByRole)
             .changedFrom("PLAINTEXT://:9092",
-                    "A controller needs a listener of its own, and the default roles include one.")
+                    "A controller needs a listener of its own, and the default roles include one. A file that says"
+                            + " nothing about the network must not open the node to everybody.")
             .served()
             .doc("Where the node listens, as `NAME://HOST:PORT`. No host means all addresses of the "
                     + "machine, port 0 any free port.");
@@ -243,9 +246,14 @@ public final class ListenerKeys {
                 : values.get(CONTROLLER_LISTENER_NAMES).getFirst();
         List<String> listeners = new ArrayList<>();
         if (hasRole(values, "broker"))
-            listeners.add("PLAINTEXT://:9092");
+            listeners.add(isForThisMachine(values) ? "PLAINTEXT://127.0.0.1:9092" : "PLAINTEXT://:9092");
         if (hasRole(values, "controller"))
             listeners.add(controllers + "://:9093");
         return List.copyOf(listeners);
+    }
+
+    private static boolean isForThisMachine(ConfigValues values) {
+        return Stream.of(PROCESS_ROLES, ADVERTISED_LISTENERS, QuorumKeys.CONTROLLER_QUORUM_VOTERS,
+                QuorumKeys.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS).noneMatch(values::isSet);
     }
 }

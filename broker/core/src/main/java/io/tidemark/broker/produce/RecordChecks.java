@@ -1,8 +1,10 @@
 package io.tidemark.broker.produce;
 
+import io.tidemark.common.wire.ScheduleHeaders;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Acceptance;
 import io.tidemark.replication.log.LogConfig.RecordRules;
+import io.tidemark.replication.log.LogConfig.ScheduleHandling;
 import io.tidemark.replication.record.BatchMemory;
 import io.tidemark.replication.record.BatchRewrite;
 import io.tidemark.replication.record.CompressionHeaderCheck;
@@ -42,6 +44,10 @@ public final class RecordChecks {
     static final int MAX_DECOMPRESSION_RATIO = 64;
 
     private static final int CODECS = CompressionType.values().length;
+    /** Also in the message of the batch, since some clients show no other. */
+    private static final String STRAY_SCHEDULE = "A record with the header " + ScheduleHeaders.TARGET_TOPIC
+            + " would never be delivered from this topic. Write it to a topic with scheduler.enable=true, or set"
+            + " scheduler.enable=false on this one to store such records.";
 
     private final RecordBatch batch = new RecordBatch();
     private final ByteBuffer bytes;
@@ -53,6 +59,7 @@ public final class RecordChecks {
     private int invalidCount;
     private long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
     private boolean areOffsetsSequential = true;
+    private boolean hasStraySchedule;
     private @Nullable BatchValidation failure;
 
     private RecordChecks(ByteBuffer bytes, Acceptance acceptance, long nowMs,
@@ -113,7 +120,9 @@ public final class RecordChecks {
         }
         return invalidCount == 0 ? null
                 : refused(new BatchValidation.Invalid(bad.getFirst().error(),
-                        invalidCount + " of the batch's records were rejected.", List.copyOf(bad)));
+                        invalidCount + " of the batch's records were rejected."
+                                + (hasStraySchedule ? " " + STRAY_SCHEDULE : ""),
+                        List.copyOf(bad)));
     }
 
     private BatchValidation unreadable(Exception cause) {
@@ -208,6 +217,8 @@ public final class RecordChecks {
                 break;
             scanner.next(index);
             areOffsetsSequential &= scanner.offsetDelta() == index;
+            if (scanner.isSchedule() && rules.schedules() == ScheduleHandling.REFUSE)
+                refuseSchedule(index);
             checkRecord(index++, scanner.hasKey(), baseMs + scanner.timestampDelta());
         }
         maxTimestampMs = Math.max(maxTimestampMs, typical.maxTimestampMs());
@@ -216,6 +227,11 @@ public final class RecordChecks {
         if (isRebuilt() && scanner.bytes() > RecordRules.MAX_UNPACKED_BYTES)
             throw new RecordScanner.TooLarge("to be recompressed, its records may have "
                     + RecordRules.MAX_UNPACKED_BYTES + " bytes, and have " + scanner.bytes());
+    }
+
+    private void refuseSchedule(int index) {
+        hasStraySchedule = true;
+        refuse(index, Errors.INVALID_RECORD, () -> STRAY_SCHEDULE);
     }
 
     private void checkRecord(int index, boolean hasKey, long timestampMs) {

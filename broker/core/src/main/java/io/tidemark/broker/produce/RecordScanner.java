@@ -1,10 +1,12 @@
 package io.tidemark.broker.produce;
 
 import io.tidemark.broker.produce.FieldObserver.Kind;
+import io.tidemark.common.wire.ScheduleHeaders;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * costs no memory, and the number of bytes read is bounded. Each record is parsed up to its last header, since a
  * consumer cannot skip a record with inconsistent lengths. Not thread-safe.
  *
- * <p>Every produced batch passes through here, so this parser works in place on a buffer and allocates nothing. Code
+ * <p>Every produced batch passes through here, so this parser works in place on a buffer and rarely allocates. Code
  * that needs keys or values uses {@link io.tidemark.replication.record.RecordInput}, which reads a stream.
  *
  * <pre>
@@ -31,6 +33,10 @@ final class RecordScanner {
         }
     }
 
+    /** The length of the name of the header that makes a record a schedule. A constant, for the fast path. */
+    static final int SCHEDULE_TARGET_BYTES = 22;
+
+    private static final byte[] SCHEDULE_TARGET = ScheduleHeaders.TARGET_TOPIC.getBytes(StandardCharsets.UTF_8);
     private static final int MAX_INT_BITS = 35;
     private static final int MAX_LONG_BITS = 70;
     private static final int NULL_LENGTH = -1;
@@ -46,6 +52,7 @@ final class RecordScanner {
     private long timestampDelta;
     private long offsetDelta;
     private boolean hasKey;
+    private boolean isSchedule;
     private @Nullable FieldObserver observer;
 
     /** Reads uncompressed records, from the buffer's position to its limit. */
@@ -100,6 +107,7 @@ final class RecordScanner {
         offsetDelta = varint();
         hasKey = skipField(index, end, Kind.KEY);
         skipField(index, end, Kind.VALUE);
+        isSchedule = false;
         skipHeaders(index, end);
         if (read() != end)
             throw new IOException("record " + index + " has a length that does not match its fields");
@@ -123,6 +131,10 @@ final class RecordScanner {
         if (length < (kind == Kind.HEADER_NAME ? 0 : NULL_LENGTH) || length > end - read())
             throw new IOException("record %d has a field of %d bytes, but only %d remain".formatted(index,
                     length, end - read()));
+        if (kind == Kind.HEADER_NAME && length == SCHEDULE_TARGET_BYTES) {
+            readHeaderName();
+            return true;
+        }
         long left = observer == null ? length : length - show(observer, kind, length);
         if (left > 0)
             skip(left);
@@ -136,11 +148,32 @@ final class RecordScanner {
             to.field(kind, window, window.position(), length);
             return 0;
         }
-        ByteBuffer start = ByteBuffer.allocate(visible);
-        while (start.hasRemaining())
-            start.put(oneByte());
-        to.field(kind, start, 0, length);
+        to.field(kind, copyOfNext(visible), 0, length);
         return visible;
+    }
+
+    /** Reads a name that is as long as that of a schedule's target. */
+    private void readHeaderName() throws IOException {
+        ByteBuffer name = copyOfNext(SCHEDULE_TARGET_BYTES);
+        isSchedule |= isScheduleTarget(name, 0);
+        if (observer != null)
+            observer.field(Kind.HEADER_NAME, name, 0, SCHEDULE_TARGET_BYTES);
+    }
+
+    private ByteBuffer copyOfNext(int bytes) throws IOException {
+        ByteBuffer copy = ByteBuffer.allocate(bytes);
+        while (copy.hasRemaining())
+            copy.put(oneByte());
+        return copy;
+    }
+
+    /** @param at the start of a header's name of {@link #SCHEDULE_TARGET_BYTES} */
+    static boolean isScheduleTarget(ByteBuffer bytes, int at) {
+        for (int i = 0; i < SCHEDULE_TARGET.length; i++) {
+            if (bytes.get(at + i) != SCHEDULE_TARGET[i])
+                return false;
+        }
+        return true;
     }
 
     long timestampDelta() {
@@ -153,6 +186,11 @@ final class RecordScanner {
 
     boolean hasKey() {
         return hasKey;
+    }
+
+    /** Returns whether the record names the target of a schedule. */
+    boolean isSchedule() {
+        return isSchedule;
     }
 
     /** Returns the uncompressed size of the records read so far. */

@@ -105,7 +105,7 @@ final class TypicalRecords {
         return index;
     }
 
-    /** Returns whether the headers are valid and end with their record, and no observer has to see them. */
+    /** Returns whether the headers are valid and end with their record, and neither an observer nor a check has to see them. */
     private boolean areHeadersTypical(ByteBuffer bytes, int countAt, int end) {
         int at = countAt;
         int fields = bytes.get(at++);
@@ -119,6 +119,9 @@ final class TypicalRecords {
             if (length < 0 && at < end)
                 length = withSecondByte(length, bytes.get(at++));
             if ((length == NULL ? field % 2 == 0 : !isLength(length)) || length >> 1 > end - at)
+                return false;
+            if (length >> 1 == RecordScanner.SCHEDULE_TARGET_BYTES && field % 2 == 0
+                    && RecordScanner.isScheduleTarget(bytes, at))
                 return false;
             at += length >> 1;
         }

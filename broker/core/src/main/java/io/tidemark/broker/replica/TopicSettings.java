@@ -1,5 +1,6 @@
 package io.tidemark.broker.replica;
 
+import io.tidemark.common.config.ConfigSource;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.NodeConfig;
@@ -16,6 +17,7 @@ import io.tidemark.common.metadata.image.KeptTopic;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.LogConfig.ScheduleHandling;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -152,7 +154,16 @@ public final class TopicSettings {
     private static LogConfig.RecordRules recordRules(TopicConfig topic) {
         return new LogConfig.RecordRules(isCompacted(topic),
                 topic.get(TopicKeys.MAX_DECOMPRESSED_MESSAGE_BYTES), compression(topic),
-                SchemaRules.of(topic), topic.get(TopicKeys.SCHEDULER_ENABLE));
+                SchemaRules.of(topic), scheduleHandling(topic));
+    }
+
+    /** A dead letter keeps the headers of its original, which may be a schedule. */
+    private static ScheduleHandling scheduleHandling(TopicConfig topic) {
+        if (topic.get(TopicKeys.SCHEDULER_ENABLE))
+            return ScheduleHandling.DELIVER;
+        return topic.source(TopicKeys.SCHEDULER_ENABLE) == ConfigSource.TOPIC_CONFIG
+                || topic.get(TopicKeys.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE) ? ScheduleHandling.STORE
+                        : ScheduleHandling.REFUSE;
     }
 
     private static @Nullable Compression compression(TopicConfig topic) {

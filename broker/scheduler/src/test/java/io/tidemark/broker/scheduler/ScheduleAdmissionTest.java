@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.apache.kafka.common.Uuid;
@@ -27,12 +28,15 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Writes schedules to a broker whose clients may write to all topics but those named {@code secret...}. */
 class ScheduleAdmissionTest {
@@ -112,6 +116,26 @@ class ScheduleAdmissionTest {
         assertRefused(Errors.INVALID_RECORD, "internal", to("_schemas", "a"));
         assertThat(TestRequests.error(write(to("orders", "a", 700, "scheduler-target-partition=1"))))
                 .isEqualTo(Errors.NONE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(CompressionType.class)
+    void ordinaryTopicRefusesAScheduleUnlessItIsSetToStoreThem(CompressionType codec) throws Exception {
+        Uuid misspelt = broker.topic("timer", 1);
+        Uuid archive = broker.topic("archive", 1, Map.of("scheduler.enable", "false"));
+        SimpleRecord similar = tombstone("a", "scheduler-target-topix=a b=scheduler-target-topic");
+        Supplier<MemoryRecords> batch = () -> MemoryRecords.withRecords(Compression.of(codec).build(), similar,
+                to("orders", "b"), similar);
+
+        PartitionProduceResponse refusal = TestRequests.write(broker, TestRequests.BY_ID_VERSION, "timer",
+                misspelt, 0, batch.get());
+        TestRequests.write(broker, TestRequests.BY_ID_VERSION, "archive", archive, 0, batch.get());
+
+        assertThat(TestRequests.error(refusal)).isEqualTo(Errors.INVALID_RECORD);
+        assertThat(refusal.errorMessage()).contains("scheduler.enable=true");
+        assertThat(refusal.recordErrors()).map(each -> each.batchIndex()).containsExactly(1);
+        assertThat(broker.endOf("timer", 0)).isZero();
+        assertThat(broker.endOf("archive", 0)).isEqualTo(3);
     }
 
     @Test

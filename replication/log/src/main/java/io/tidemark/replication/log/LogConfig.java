@@ -227,10 +227,10 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
      * @param maxRecordBytes {@code max.decompressed.message.bytes}: the maximal decompressed size of a record
      * @param compression {@code compression.type}: the codec in which batches are stored; null for the producer's
      * @param schemas the schemas that keys and values must have; null without schema validation
-     * @param areSchedules {@code scheduler.enable}: whether each record must be a schedule or a cancellation
+     * @param schedules {@code scheduler.enable}: what becomes of records with the headers of a schedule
      */
     public record RecordRules(boolean keysNeeded, int maxRecordBytes, @Nullable Compression compression,
-            @Nullable SchemaRules schemas, boolean areSchedules) {
+            @Nullable SchemaRules schemas, ScheduleHandling schedules) {
         /** The decompressed size that any batch may have, and the largest record of a compacted topic. */
         public static final int MAX_UNPACKED_BYTES = 64 << 20;
 
@@ -238,7 +238,20 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
 
         public RecordRules(boolean keysNeeded, int maxRecordBytes, @Nullable Compression compression,
                 @Nullable SchemaRules schemas) {
-            this(keysNeeded, maxRecordBytes, compression, schemas, false);
+            this(keysNeeded, maxRecordBytes, compression, schemas, ScheduleHandling.REFUSE);
         }
+
+        /** Returns whether each record must be a schedule or a cancellation. */
+        public boolean areSchedules() {
+            return schedules == ScheduleHandling.DELIVER;
+        }
+    }
+
+    /** What a topic does with a record that names the target of a schedule. */
+    public enum ScheduleHandling {
+        /** Its producer has named the wrong topic, and would wait for the delivery in vain. */
+        REFUSE,
+        /** It is a record like any other. */
+        STORE, DELIVER
     }
 }

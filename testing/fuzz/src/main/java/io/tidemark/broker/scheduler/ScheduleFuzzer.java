@@ -9,6 +9,7 @@ import io.tidemark.broker.produce.RecordChecks;
 import io.tidemark.broker.search.BatchFuzzer;
 import io.tidemark.common.wire.ScheduleHeaders;
 import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.LogConfig.ScheduleHandling;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.testing.fuzz.FuzzInput;
 import io.tidemark.testing.fuzz.FuzzTarget;
@@ -47,7 +48,8 @@ public final class ScheduleFuzzer implements FuzzTarget {
     private static final TopicIdPartition PARTITION = new TopicIdPartition(new Uuid(1, 1), 0, "schedules");
     private static final LogConfig COMPACTED = LogConfig.DEFAULT
             .with(new LogConfig.Acceptance(1 << 20, false, Long.MAX_VALUE, Long.MAX_VALUE,
-                    new LogConfig.RecordRules(true, Integer.MAX_VALUE, null, null), false));
+                    new LogConfig.RecordRules(true, Integer.MAX_VALUE, null, null, ScheduleHandling.DELIVER),
+                    false));
 
     @Override
     public List<byte[]> validInputs() {

@@ -183,7 +183,8 @@ public final class TopicKeys {
     public static final ConfigKey<Boolean> SCHEDULER_ENABLE = TABLE.flag("scheduler.enable", false).own()
             .served()
             .doc("Whether its records are schedules, which the cluster appends to other topics when they are due."
-                    + " Only a new topic can get it, and it cannot be removed.");
+                    + " Only a new topic can get it, and it cannot be removed."
+                    + " A topic without this key refuses records with the header scheduler-target-topic; with false, it stores them.");
     public static final ConfigKey<Boolean> SCHEDULER_PAUSE = TABLE.flag("scheduler.pause", false).own()
             .served().doc("Whether its schedules stay pending although they are due.");
 

@@ -73,7 +73,9 @@ record AccessSync(SyncRound round) {
     private void apply(Set<AclAdded> source, boolean allowsWithoutAcl) {
         ClusterImage image = round.here().image();
         String mirror = round.source().mirror().getName();
-        Set<AclAdded> acls = new DetachedTopics(image, mirror, round.metadata()).wantedAcls(source,
+        Set<AclAdded> confined = new AclConfinement(image, round.source().mirror(), round.metadata())
+                .confine(source, round.findings());
+        Set<AclAdded> acls = new DetachedTopics(image, mirror, round.metadata()).wantedAcls(confined,
                 CopiedAcls.copiedBy(image, mirror), allowsWithoutAcl, round.findings());
         if (differs(acls) && !round
                 .apply(SourceMetadata.newBuilder().setAcls(SourceAcls.newBuilder().addAllAcls(acls))))

@@ -10,6 +10,8 @@ import io.tidemark.common.text.ClientPattern;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -20,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class MirrorScope {
     /** Kafka does not mark this topic as internal. */
     private static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
+    private static final Pattern PLAIN_ALTERNATIVES = Pattern.compile("(?:[\\w.*|-]|\\\\\\.)*+");
+    private static final Pattern WHOLE_PREFIX = Pattern.compile("((?:[\\w.-](?!\\*)|\\\\\\.)*+)\\.\\*");
 
     /** How a topic of the source relates to the one of its name here. */
     enum Relation {
@@ -35,12 +39,32 @@ final class MirrorScope {
     private final String mirror;
     private final Predicate<String> included;
     private final Predicate<String> requested;
+    /** The mirror is known to take every name with one of these prefixes. */
+    private final List<String> wholePrefixes;
 
     /** @param filter an expression that narrows the selection; empty for none */
     MirrorScope(MirrorChanged mirror, String filter) {
         this.mirror = mirror.getName();
         included = matcher(mirror.getTopics()).and(matcher(mirror.getExcludedTopics()).negate());
         requested = filter.isEmpty() ? _ -> true : matcher(filter);
+        wholePrefixes = mirror.getExcludedTopics().isEmpty() ? wholePrefixes(mirror.getTopics()) : List.of();
+    }
+
+    /** Understands only plain alternatives, as in {@code orders|shop-.*}. */
+    private static List<String> wholePrefixes(String expression) {
+        if (!PLAIN_ALTERNATIVES.matcher(expression).matches())
+            return List.of();
+        return Pattern.compile("\\|").splitAsStream(expression).map(WHOLE_PREFIX::matcher).filter(Matcher::matches)
+                .map(each -> each.group(1).replace("\\", "")).toList();
+    }
+
+    boolean includes(String topic) {
+        return included.test(topic);
+    }
+
+    /** Returns whether the mirror is known to take all names that begin with a prefix. */
+    boolean includesAllWith(String prefix) {
+        return wholePrefixes.stream().anyMatch(prefix::startsWith);
     }
 
     /** An empty expression matches nothing. */

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -71,6 +72,8 @@ final class ModelSource implements SourceConnector {
 
     /** The topics to which somebody is denied access. */
     final Set<String> denied = new TreeSet<>();
+    /** The topics that somebody may write to: names, {@code *}, or prefixes that end in a hyphen. */
+    final Set<String> allowed = new TreeSet<>();
 
     /** The topics in the coordinator's transaction of producer 1. */
     final Set<String> inTransaction = new TreeSet<>();
@@ -216,15 +219,17 @@ final class ModelSource implements SourceConnector {
     }
 
     private DescribeAclsResponseData acls() {
-        return new DescribeAclsResponseData().setResources(denied.stream()
-                .map(each -> new DescribeAclsResponseData.DescribeAclsResource()
-                        .setResourceType(ResourceType.TOPIC.code()).setResourceName(each)
-                        .setPatternType(PatternType.LITERAL.code())
-                        .setAcls(List.of(new DescribeAclsResponseData.AclDescription()
-                                .setPrincipal("User:ann").setHost("*")
-                                .setOperation(AclOperation.WRITE.code())
-                                .setPermissionType(AclPermissionType.DENY.code()))))
-                .toList());
+        return new DescribeAclsResponseData()
+                .setResources(Stream.concat(denied.stream().map(each -> acl(each, AclPermissionType.DENY)),
+                        allowed.stream().map(each -> acl(each, AclPermissionType.ALLOW))).toList());
+    }
+
+    private static DescribeAclsResponseData.DescribeAclsResource acl(String topic, AclPermissionType permission) {
+        return new DescribeAclsResponseData.DescribeAclsResource().setResourceType(ResourceType.TOPIC.code())
+                .setResourceName(topic)
+                .setPatternType((topic.endsWith("-") ? PatternType.PREFIXED : PatternType.LITERAL).code())
+                .setAcls(List.of(new DescribeAclsResponseData.AclDescription().setPrincipal("User:ann").setHost("*")
+                        .setOperation(AclOperation.WRITE.code()).setPermissionType(permission.code())));
     }
 
     private OffsetFetchResponseData committed(OffsetFetchRequestData request) {

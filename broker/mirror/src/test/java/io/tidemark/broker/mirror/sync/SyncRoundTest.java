@@ -2,6 +2,7 @@ package io.tidemark.broker.mirror.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.UuidValues;
@@ -9,11 +10,18 @@ import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorCreation;
 import io.tidemark.common.mirror.MirrorFinding;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The source has the topics "own" and "shared", and the group "app" is at offset 10 in both. */
 class SyncRoundTest {
@@ -45,6 +53,63 @@ class SyncRoundTest {
         world.createHere("own");
         assertThat(world.synchronize()).isEmpty();
         assertThat(world.denied()).isEmpty();
+    }
+
+    private List<String> aclNames() {
+        return world.image.access().acls().stream().map(AclAdded::getResourceName).toList();
+    }
+
+    @Test
+    void anAllowThatWouldOpenALocalTopicIsCopiedOnlyForTheMirrorsTopics() {
+        world.createHere("shop-payroll");
+        source.create("shop-orders");
+        source.allowed.addAll(List.of("*", "shop-", "shop-payroll", "other-"));
+
+        assertThat(world.synchronize()).hasSize(3)
+                .allMatch(each -> !each.getBlocking() && each.getMessage().contains("shop-payroll"));
+        assertThat(aclNames()).containsExactlyInAnyOrder("own", "shared", "shop-orders", "other-");
+
+        source.allowed.clear();
+        world.synchronize();
+        assertThat(aclNames()).isEmpty();
+    }
+
+    @Test
+    void aCopiedWildcardIsWithdrawnWhenALocalTopicAppears() {
+        source.allowed.add("*");
+        assertThat(world.synchronize()).isEmpty();
+        assertThat(aclNames()).containsExactly("*");
+
+        world.createHere("payroll");
+        world.synchronize();
+        assertThat(aclNames()).containsExactlyInAnyOrder("own", "shared");
+    }
+
+    @Test
+    void aCopiedWildcardStaysForApplicationsThatHaveMoved() {
+        source.allowed.add("*");
+        world.synchronize();
+        world.promote("own");
+        world.createHere("own-changelog");
+
+        assertThat(world.synchronize()).singleElement().matches(each -> each.getMessage().contains("own-changelog"));
+        assertThat(aclNames()).containsExactly("*");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"own|shared, '', own shared", ".*, x, own shared", "own|shop-.*, '', own shared shop-",
+        "(own|shop-.*|a)b, '', own shared", "shop\\..*, '', own shared", ".*, '', * shop-"})
+    void aPatternIsCopiedOnlyIfTheMirrorTakesAllItsNames(String topics, String excluded, String expected) {
+        Set<AclAdded> acls = Set.of(allow("*", PatternType.LITERAL), allow("shop-", PatternType.PREFIXED));
+        MirrorChanged mirror = world.worker.mirror().toBuilder().setTopics(topics).setExcludedTopics(excluded).build();
+
+        assertThat(new AclConfinement(world.image, mirror, new MetadataResponseData()).confine(acls,
+                new SyncFindings())).map(AclAdded::getResourceName).containsExactlyInAnyOrder(expected.split(" "));
+    }
+
+    private static AclAdded allow(String name, PatternType pattern) {
+        return AclAdded.newBuilder().setResourceType(ResourceType.TOPIC.code()).setResourceName(name)
+                .setPatternType(pattern.code()).setPermissionType(AclPermissionType.ALLOW.code()).build();
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.tidemark.broker.deleted;
 
+import io.tidemark.broker.access.TopicReaders;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
-import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -123,7 +123,8 @@ public final class DeletedTopicService implements BrokerService {
                     known(request).setPurgeBecause("a client has requested it").build(), respond);
         else if (!request.hasUndeleteAs())
             respond.accept(refused("This broker does not support the operation."));
-        else if (addsReaders(request, image))
+        else if (TopicReaders.areAddedByRenaming(request.getTopic(), request.getUndeleteAs(), image,
+                broker.config()))
             respond.accept(
                     refused("The ACLs would let somebody read the new name who may not read the old one:"
                             + " choose another name, or first give both names the same ACLs for Read."));
@@ -141,14 +142,6 @@ public final class DeletedTopicService implements BrokerService {
 
     private static boolean keepsTopics(ClusterImage image) {
         return image.features().level(KnownFeatures.METADATA_VERSION) >= KnownFeatures.WITH_DELETED_TOPICS;
-    }
-
-    private boolean addsReaders(DeletedTopicsRequest request, ClusterImage image) {
-        if (broker.authorization().acls().isEmpty())
-            return false;
-        boolean isOpen = AccessSettings.of(broker.config()).orElseThrow().allowsWithoutAcl();
-        return !TopicReaders.of(request.getUndeleteAs(), image.access().acls(), isOpen)
-                .areAmong(TopicReaders.of(request.getTopic(), image.access().acls(), isOpen));
     }
 
     private DeletedTopicsResponse.Builder withRetention(ClusterImage image) {

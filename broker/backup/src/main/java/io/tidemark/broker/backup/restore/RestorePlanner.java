@@ -1,5 +1,6 @@
 package io.tidemark.broker.backup.restore;
 
+import io.tidemark.broker.access.TopicReaders;
 import io.tidemark.broker.backup.job.BackupContext;
 import io.tidemark.broker.backup.job.BackupJob;
 import io.tidemark.broker.backup.store.BlockKind;
@@ -29,6 +30,7 @@ record RestorePlanner(BackupContext context, RestoreArguments arguments, Restore
         if (plan.topics().isEmpty())
             outcome.addDefects(List.of("The restore point " + PointName.of(point)
                     + " has no topics. 'tidemark backup list' shows the others; choose one with --point or --history."));
+        requireNoNewReaders(plan, image);
         outcome.addDefects(plan.ignoredOptions(arguments));
         outcome.addEarlierGaps(plan, image);
         plan = outcome.withoutLostTopics(plan);
@@ -43,6 +45,17 @@ record RestorePlanner(BackupContext context, RestoreArguments arguments, Restore
         if (arguments.getDryRun())
             forecastDamage(plan, blocks, image);
         return plan;
+    }
+
+    private void requireNoNewReaders(RestorePlan plan, ClusterImage image) throws IOException {
+        List<PlannedTopic> opened = plan.unfinished().stream()
+                .filter(each -> !each.name().equals(each.savedName()) && TopicReaders
+                        .areAddedByRenaming(each.savedName(), each.name(), image, context.broker().config()))
+                .toList();
+        if (!opened.isEmpty())
+            throw new IOException("The ACLs would let somebody read " + RestorePlan.namesOf(opened)
+                    + " who may not read the original: choose another name with --as, or first give both names"
+                    + " the same ACLs for Read.");
     }
 
     private void forecastDamage(RestorePlan plan, BlockReader blocks, ClusterImage image) throws IOException {

@@ -260,6 +260,21 @@ class BackupIT {
 
     @Test
     @Order(4)
+    void aRestoreIsRefusedIfItsNewNameHasFurtherReaders() throws Exception {
+        create();
+        AclBinding wider = new AclBinding(new ResourcePattern(ResourceType.TOPIC, "public-", PatternType.PREFIXED),
+                new AccessControlEntry("User:bob", "*", AclOperation.READ, AclPermissionType.ALLOW));
+        admin.createAcls(List.of(wider)).all().get();
+
+        InProcessCommand.await(cluster, ended -> ended.err().contains("read public-orders who may not read"),
+                "backup", "restore", "--topic", "orders", "--as", "public-orders", "--dry-run");
+
+        admin.deleteAcls(List.of(wider.toFilter())).all().get();
+        eventually("backup", "restore", "--topic", "orders", "--as", "public-orders", "--dry-run");
+    }
+
+    @Test
+    @Order(4)
     void aRestoreIsRefusedIfRetentionWouldDeleteItsRecords() throws Exception {
         create();
         Command.Ended refused = backup(cluster, "restore", "--topic", "orders", "--as", "expired", "--config",

@@ -1,5 +1,8 @@
-package io.tidemark.broker.deleted;
+package io.tidemark.broker.access;
 
+import io.tidemark.common.access.AccessSettings;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.AclAdded;
 import java.util.Collection;
 import java.util.List;
@@ -13,16 +16,24 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Who may read a topic by the ACLs, apart from the super users. */
-record TopicReaders(Set<Grantee> allowed, Set<Grantee> denied) {
+public record TopicReaders(Set<Grantee> allowed, Set<Grantee> denied) {
     private static final Grantee EVERYBODY = new Grantee("User:*", "*");
 
-    record Grantee(String principal, String host) {
+    public record Grantee(String principal, String host) {
         boolean isAmong(Set<Grantee> others) {
             return Stream
                     .of(this, EVERYBODY, new Grantee(principal, EVERYBODY.host),
                             new Grantee(EVERYBODY.principal, host))
                     .anyMatch(others::contains);
         }
+    }
+
+    /** Returns whether the ACLs would let somebody read a topic's records under a new name who may not read the old one. */
+    public static boolean areAddedByRenaming(String from, String to, ClusterImage image, NodeConfig config) {
+        return AccessSettings.of(config).map(AccessSettings::allowsWithoutAcl)
+                .filter(isOpen -> !of(to, image.access().acls(), isOpen)
+                        .areAmong(of(from, image.access().acls(), isOpen)))
+                .isPresent();
     }
 
     static TopicReaders of(String topic, Collection<AclAdded> acls, boolean allowsWithoutAcl) {

@@ -1,4 +1,4 @@
-package io.tidemark.broker.deleted;
+package io.tidemark.broker.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -11,7 +11,7 @@
 <nav class="tabs" aria-label="Topic">
   @template.ui.tab("Partitions", Href.topic(topic), tab)
   @template.ui.tab("Records", Href.to("records").with("topic", topic), tab, "needs-topic-read")
-  @template.ui.tab("Schedules", Href.to("topic-schedules").with("name", topic), tab, tab.equals("Schedules") ? null : "needs-topic-read needs-schedules")
+  @template.ui.tab("Schedules", Href.to("topic-schedules").with("name", topic), tab, tab.equals("Schedules") ? null : "needs-schedules")
   @template.ui.tab("Groups", Href.to("topic-groups").with("name", topic), tab)
   @template.ui.tab("Clients", Href.to("topic-clients").with("name", topic), tab, MenuItem.CLIENTS.classes())
   @template.ui.tab("Settings", Href.to("topic-configs").with("name", topic), tab, "needs-topic-describe-configs")

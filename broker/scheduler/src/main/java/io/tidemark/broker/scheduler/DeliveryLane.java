@@ -7,6 +7,7 @@ import io.tidemark.broker.scheduler.DeliveryRound.RoundFailed;
 import io.tidemark.broker.scheduler.HeldTargets.HeldTarget;
 import io.tidemark.broker.scheduler.SchedulerContext.LaneResources;
 import io.tidemark.common.port.Clock;
+import io.tidemark.replication.record.RecordBatch;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +33,8 @@ final class DeliveryLane {
     private final Set<ScheduleId> contended = new HashSet<>();
     /** How many schedules a round takes. It halves after an abort, which makes the next one less likely. */
     private int limit = MAX_SCHEDULES / 4;
-    private boolean isRunning;
+    private @Nullable DeliveryRound round;
+    private boolean isClosed;
     private long notBeforeMs = Long.MIN_VALUE;
     private long delivered;
     private long aborted;
@@ -57,7 +59,7 @@ final class DeliveryLane {
 
     /** Returns in how many milliseconds there is work for a round; 0 if there is now. */
     long idleMs() {
-        if (isRunning)
+        if (round != null)
             return Long.MAX_VALUE;
         Clock clock = parts.context().clock();
         long nowMs = clock.monotonicMs();
@@ -77,10 +79,11 @@ final class DeliveryLane {
         HeldTarget target = isRetry ? parts.held().next(nowMs) : null;
         ScheduleQueue queue = target == null ? parts.index().waiting() : target.beginRound(nowMs);
         List<PendingSchedule> schedules = parts.index().take(queue, clock.agreedMs(), limit, contended);
-        isRunning = true;
-        new DeliveryRound(parts, producer, schedules, isRetry, outcome -> {
-            if (!isRunning)
+        round = new DeliveryRound(parts, producer, schedules, isRetry, outcome -> {
+            if (isClosed) {
+                release(outcome instanceof RoundCompleted);
                 return;
+            }
             schedules.stream().filter(parts.index()::isTaken).forEach(queue::add);
             if (target != null && outcome instanceof RoundCompleted completed && completed.delivered() > 0)
                 target.succeeded(clock.monotonicMs());
@@ -89,11 +92,12 @@ final class DeliveryLane {
                 notBeforeMs = Math.max(notBeforeMs, resources.pace()
                         .nextRoundMs(parts.shard(), nowMs, clock.monotonicMs()));
             ended(outcome, schedules.size());
-        }).begin();
+        });
+        round.begin();
     }
 
     private void ended(RoundEnd outcome, int taken) {
-        isRunning = false;
+        round = null;
         resources.endRound();
         switch (outcome) {
             case RoundCompleted(int count, int handled) -> {
@@ -124,6 +128,10 @@ final class DeliveryLane {
         producer.reopen();
     }
 
+    boolean hasWritten(@Nullable String transactionalId, RecordBatch batch) {
+        return producer.hasWritten(transactionalId, batch);
+    }
+
     long delivered() {
         return delivered;
     }
@@ -138,10 +146,21 @@ final class DeliveryLane {
         return producer.problem() != null ? producer.problem() : problem;
     }
 
+    /** A round that has reached its targets goes on, since an abort would repeat what their consumers may have seen. */
     void close() {
-        producer.close(isRunning);
-        if (isRunning)
-            resources.endRound();
-        isRunning = false;
+        isClosed = true;
+        if (round == null)
+            producer.close(false);
+        else if (!round.isDelivering())
+            release(false);
+    }
+
+    /** Ends the round of a closed lane, unless that has happened. */
+    private void release(boolean isCompleted) {
+        if (round == null)
+            return;
+        round = null;
+        producer.close(!isCompleted);
+        resources.endRound();
     }
 }

@@ -6,6 +6,7 @@ import io.tidemark.broker.scheduler.ScheduleLookup.FoundRecord;
 import io.tidemark.broker.scheduler.ScheduleLookup.LookupResult;
 import io.tidemark.broker.scheduler.ScheduleLookup.UnreadableRecord;
 import io.tidemark.broker.scheduler.TargetTopics.TargetTopic;
+import io.tidemark.broker.scheduler.WriterRights.TargetUse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,27 +26,32 @@ final class DeliveryPlan {
     static final int MAX_TARGETS = 100;
 
     /** @param claim the tombstone that ends the schedule */
-    record PlannedRecord(PendingSchedule schedule, SimpleRecord claim, SimpleRecord delivery) {}
+    record PlannedRecord(PendingSchedule schedule, Schedule content, SimpleRecord claim, SimpleRecord delivery) {}
 
     private final TopicIdPartition source;
     private final ScheduleIndex index;
     private final HeldTargets held;
     private final boolean isRetry;
     private final TargetTopics targets;
+    private final Map<TargetUse, String> revoked;
     private final long nowMs;
     private final Map<TopicIdPartition, List<PlannedRecord>> batches = new LinkedHashMap<>();
     private final Map<TopicIdPartition, Integer> usedBytes = new HashMap<>();
     private int claimBytes;
     private int handled;
 
-    /** @param isRetry whether the schedules were held, and so need not wait behind those that are */
+    /**
+     * @param revoked why writers may no longer use targets
+     * @param isRetry whether the schedules were held, and so need not wait behind those that are
+     */
     DeliveryPlan(TopicIdPartition source, ScheduleIndex index, HeldTargets held, TargetTopics targets,
-            long nowMs,
+            Map<TargetUse, String> revoked, long nowMs,
             boolean isRetry) {
         this.source = source;
         this.index = index;
         this.held = held;
         this.targets = targets;
+        this.revoked = revoked;
         this.nowMs = nowMs;
         this.isRetry = isRetry;
     }
@@ -82,6 +88,12 @@ final class DeliveryPlan {
         TargetTopic own = targets.find(source.topic());
         if (own == null)
             return false;
+        WriterIdentity writer = revoked.isEmpty() ? null : WriterIdentity.of(schedule.record());
+        String revocation = writer == null ? null : revoked.get(new TargetUse(writer, schedule.topic()));
+        if (revocation != null) {
+            held.holdForOutage(new DeliveryTarget(schedule.topic(), -1, writer), pending, revocation);
+            return true;
+        }
         String prohibition = targets.prohibition(schedule.topic());
         if (prohibition != null) {
             held.holdForOutage(new DeliveryTarget(schedule.topic(), -1), pending, prohibition);
@@ -102,8 +114,7 @@ final class DeliveryPlan {
         else if (isRetry || !held.holdBehindOthers(target, pending))
             return add(own, topic,
                     new TopicIdPartition(topic.topic().id(), target.partition(), target.topic()),
-                    new PlannedRecord(pending, claim,
-                            delivery));
+                    new PlannedRecord(pending, schedule, claim, delivery));
         return true;
     }
 

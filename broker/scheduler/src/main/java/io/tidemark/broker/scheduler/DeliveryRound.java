@@ -1,18 +1,20 @@
 package io.tidemark.broker.scheduler;
 
 import io.tidemark.broker.api.FanOut;
-import io.tidemark.broker.coordinator.AwaitedResponse;
 import io.tidemark.broker.scheduler.DeliveryPlan.PlannedRecord;
 import io.tidemark.broker.scheduler.HeldTargets.DeliveryTarget;
 import io.tidemark.broker.scheduler.LaneProducer.WriteOutcome;
 import io.tidemark.broker.scheduler.ScheduleIndex.ClaimOutcome;
+import io.tidemark.broker.scheduler.ScheduleLookup.FoundRecord;
 import io.tidemark.broker.scheduler.ScheduleLookup.LookupResult;
+import io.tidemark.broker.scheduler.WriterRights.TargetUse;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
@@ -26,11 +28,13 @@ import org.slf4j.LoggerFactory;
  * Delivers some due schedules in one transaction:
  *
  * <ol>
- * <li>It reads their records.
+ * <li>It reads their records, and checks the rights of their writers.
  * <li>It <em>claims</em> them, by writing their tombstones. These lock the keys, also for any later leader.
  * <li>It replays the log up to the claims. What was cancelled before is left out. If something was replaced before, the
  * round is aborted, since its tombstone would delete the new schedule.
  * <li>It writes the records to their targets.
+ * <li>If only some targets refuse them, it {@linkplain Reinstatement reinstates} the schedules for those. An abort would
+ * repeat the other records, which consumers without {@code read_committed} have seen.
  * <li>It commits.
  * </ol>
  *
@@ -59,11 +63,15 @@ final class DeliveryRound {
     /** @param problem null if the cause is a target, whose schedules are held now */
     record RoundFailed(@Nullable String problem) implements RoundEnd {}
 
+    /** A round's write to one target. */
+    private record TargetWrite(TopicIdPartition to, List<PlannedRecord> batch, WriteOutcome outcome) {}
+
     private final SchedulerParts parts;
     private final LaneProducer producer;
     private final List<PendingSchedule> schedules;
     private final boolean isRetry;
     private final Consumer<RoundEnd> callback;
+    private boolean isDelivering;
 
     /** @param schedules taken from the index, the earliest first */
     DeliveryRound(SchedulerParts parts, LaneProducer producer, List<PendingSchedule> schedules,
@@ -77,12 +85,28 @@ final class DeliveryRound {
     }
 
     void begin() {
-        new ScheduleLookup<>(parts.log(), schedules, MAX_BYTES, record -> record, this::claim).readNext();
+        new ScheduleLookup<>(parts.log(), schedules, MAX_BYTES, record -> record, this::checkWriters).readNext();
     }
 
-    private void claim(Map<Long, LookupResult<ScheduleRecord>> records) {
+    /** Returns whether a target may have got its records. */
+    boolean isDelivering() {
+        return isDelivering;
+    }
+
+    private void checkWriters(Map<Long, LookupResult<ScheduleRecord>> records) {
+        Set<TargetUse> uses = new HashSet<>();
+        for (PendingSchedule each : schedules) {
+            WriterIdentity writer = records.get(each.offset) instanceof FoundRecord<ScheduleRecord> found
+                    ? WriterIdentity.of(found.content()) : null;
+            if (writer != null && each.target != null)
+                uses.add(new TargetUse(writer, each.target));
+        }
+        parts.context().writers().findRevoked(parts.shard(), uses, revoked -> claim(records, revoked));
+    }
+
+    private void claim(Map<Long, LookupResult<ScheduleRecord>> records, Map<TargetUse, String> revoked) {
         DeliveryPlan plan = new DeliveryPlan(parts.id(), parts.index(), parts.held(),
-                new TargetTopics(parts.context().images()), parts.context().clock().agreedMs(), isRetry);
+                new TargetTopics(parts.context().images()), revoked, parts.context().clock().agreedMs(), isRetry);
         plan.addAll(schedules, records);
         List<SimpleRecord> claims = planned(plan).map(PlannedRecord::claim).toList();
         if (claims.isEmpty()) {
@@ -103,15 +127,12 @@ final class DeliveryRound {
     }
 
     private void awaitReplay(DeliveryPlan plan, long claimEndOffset) {
-        AwaitedResponse<Boolean> replayed = new AwaitedResponse<>(parts.shard(),
-                parts.context().transactionTimeoutMs(),
-                isInTime -> {
-                    if (isInTime == null)
-                        callback.accept(new RoundFailed("The leader is too far behind in reading its log."));
-                    else
-                        judge(plan, claimEndOffset);
-                });
-        parts.replay().whenReplayed(claimEndOffset, () -> replayed.complete(true));
+        parts.replay().whenReplayed(claimEndOffset, parts.context().transactionTimeoutMs(), isInTime -> {
+            if (isInTime)
+                judge(plan, claimEndOffset);
+            else
+                callback.accept(new RoundFailed("The leader is too far behind in reading its log."));
+        });
     }
 
     private void judge(DeliveryPlan plan, long claimEndOffset) {
@@ -136,33 +157,55 @@ final class DeliveryRound {
     }
 
     private void deliver(DeliveryPlan plan) {
-        FanOut.<Map.Entry<TopicIdPartition, List<PlannedRecord>>, Boolean>run(plan.batches().entrySet(),
-                (batch, done) -> deliver(batch.getKey(), batch.getValue(), done), accepted -> {
-                    if (accepted.contains(false))
-                        callback.accept(new RoundFailed(null));
-                    else
+        isDelivering = true;
+        FanOut.<Map.Entry<TopicIdPartition, List<PlannedRecord>>, TargetWrite>run(plan.batches().entrySet(),
+                (batch, done) -> deliver(batch.getKey(), batch.getValue(), done), writes -> {
+                    List<TargetWrite> failed = writes.stream()
+                            .filter(each -> each.outcome().error() != Errors.NONE).toList();
+                    if (failed.isEmpty())
                         commit(plan);
+                    else if (failed.size() < writes.size()
+                            && failed.stream().allMatch(each -> each.outcome().isRefused()))
+                        commitWithout(plan, failed);
+                    else
+                        abort(failed);
                 });
     }
 
-    private void deliver(TopicIdPartition to, List<PlannedRecord> batch, Consumer<Boolean> done) {
-        producer.write(to, batch.stream().map(PlannedRecord::delivery).toList(), written -> {
-            if (written.error() != Errors.NONE && !TRANSACTION_ERRORS.contains(written.error()))
-                hold(to, batch, written);
-            done.accept(written.error() == Errors.NONE);
-        });
+    private void deliver(TopicIdPartition to, List<PlannedRecord> batch, Consumer<TargetWrite> done) {
+        producer.write(to, batch.stream().map(PlannedRecord::delivery).toList(),
+                outcome -> done.accept(new TargetWrite(to, batch, outcome)));
     }
 
-    private void hold(TopicIdPartition to, List<PlannedRecord> batch, WriteOutcome written) {
-        DeliveryTarget target = new DeliveryTarget(to.topic(), to.partition());
-        String failure = "Failed to write to " + to.topicPartition() + ": ";
-        Map<Integer, String> refusals = refusals(batch, written);
-        for (int i = 0; i < batch.size(); i++) {
-            PendingSchedule schedule = batch.get(i).schedule();
+    private void commitWithout(DeliveryPlan plan, List<TargetWrite> refused) {
+        new Reinstatement(parts, producer.producerId(),
+                refused.stream().flatMap(each -> each.batch().stream()).toList(),
+                result -> result.ifPresentOrElse(copies -> {
+                    for (TargetWrite each : refused) {
+                        hold(each, original -> copies.getOrDefault(original, original));
+                        plan.batches().remove(each.to());
+                    }
+                    commit(plan);
+                }, () -> abort(refused))).begin();
+    }
+
+    private void abort(List<TargetWrite> failed) {
+        failed.stream().filter(each -> !TRANSACTION_ERRORS.contains(each.outcome().error()))
+                .forEach(each -> hold(each, original -> original));
+        callback.accept(new RoundFailed(null));
+    }
+
+    /** @param current returns what has taken the place of a schedule */
+    private void hold(TargetWrite write, UnaryOperator<PendingSchedule> current) {
+        DeliveryTarget target = new DeliveryTarget(write.to().topic(), write.to().partition());
+        String failure = "Failed to write to " + write.to().topicPartition() + ": ";
+        Map<Integer, String> refusals = refusals(write.batch(), write.outcome());
+        for (int i = 0; i < write.batch().size(); i++) {
+            PendingSchedule schedule = current.apply(write.batch().get(i).schedule());
             if (!schedule.isPending())
                 continue;
             if (refusals.isEmpty())
-                parts.held().holdForOutage(target, schedule, failure + written.why());
+                parts.held().holdForOutage(target, schedule, failure + write.outcome().why());
             else if (refusals.containsKey(i))
                 parts.held().holdAsRefused(target, schedule, failure + refusals.get(i));
         }

@@ -22,10 +22,17 @@ final class HeldTargets {
     /** The pause before records are tried again that were refused for their contents. */
     static final int REFUSED_BACKOFF_MS = 30_000;
 
-    /** @param partition negative if the topic is the obstacle */
-    record DeliveryTarget(String topic, int partition) {
+    /**
+     * @param partition negative if the topic or the writer is the obstacle
+     * @param writer null unless it is the obstacle, so that the schedules of other writers do not wait behind its own
+     */
+    record DeliveryTarget(String topic, int partition, @Nullable WriterIdentity writer) {
         /** Stands for the targets of records that cannot be read or are no schedules. */
         static final DeliveryTarget UNKNOWN = new DeliveryTarget("", -1);
+
+        DeliveryTarget(String topic, int partition) {
+            this(topic, partition, null);
+        }
     }
 
     /** The schedules of one target. */

@@ -6,16 +6,21 @@ import io.tidemark.broker.peer.Peers;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Shard;
+import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.request.ProduceRequest;
+import io.tidemark.replication.request.ProduceResult;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.RetriableException;
@@ -65,8 +70,17 @@ final class LaneProducer {
     /** When it returns to the first one, which is the one that the next leader aborts at once. */
     private static final int FIRST_ID_AFTER_MS = 60_000;
 
-    /** @param refusals the reasons against single records, by their index */
-    record WriteOutcome(Errors error, String why, long baseOffset, Map<Integer, String> refusals) {}
+    /** The errors that a leader returns only before it appends a batch. */
+    private static final Set<Errors> BEFORE_APPEND = Set.of(Errors.INVALID_RECORD, Errors.INVALID_TIMESTAMP,
+            Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE, Errors.POLICY_VIOLATION,
+            Errors.TOPIC_AUTHORIZATION_FAILED, Errors.NOT_ENOUGH_REPLICAS, Errors.UNKNOWN_TOPIC_ID);
+
+    /**
+     * @param refusals the reasons against single records, by their index
+     * @param isRefused whether it is certain that no attempt has stored the batch
+     */
+    record WriteOutcome(Errors error, String why, long baseOffset, Map<Integer, String> refusals,
+            boolean isRefused) {}
 
     private enum ProducerPhase {
         UNOPENED, OPENING, OPEN, CLOSED
@@ -98,6 +112,12 @@ final class LaneProducer {
 
     long producerId() {
         return producerId;
+    }
+
+    /** Returns whether a batch belongs to its current transaction. */
+    boolean hasWritten(@Nullable String transactionalId, RecordBatch batch) {
+        return state == ProducerPhase.OPEN && batch.isTransactional() && batch.producerId() == producerId
+                && batch.producerEpoch() == producerEpoch && transactionalId().equals(transactionalId);
     }
 
     /** Returns why it cannot be opened; null unless it is opening. */
@@ -167,11 +187,26 @@ final class LaneProducer {
 
     /** Writes the transaction's only batch for a partition. */
     void write(TopicIdPartition to, List<SimpleRecord> records, Consumer<WriteOutcome> callback) {
-        call(() -> leaderOf(to), PRODUCE_VERSION, () -> produceRequest(to, records),
-                response -> partitionOf(response).errorCode(), RETRY_FOR_MS,
-                (error, response) -> callback
-                        .accept(response == null ? new WriteOutcome(error, error.name(), -1, Map.of())
-                                : outcome(error, partitionOf(response))));
+        // The attempts that were sent and not refused.
+        AtomicInteger inDoubt = new AtomicInteger();
+        call(() -> leaderOf(to), PRODUCE_VERSION, () -> {
+            inDoubt.incrementAndGet();
+            return produceRequest(to, records);
+        }, response -> {
+            if (isRefusal(partitionOf(response), leaderOf(to)))
+                inDoubt.decrementAndGet();
+            return partitionOf(response).errorCode();
+        }, RETRY_FOR_MS, (error, response) -> callback.accept(
+                response == null ? new WriteOutcome(error, error.name(), -1, Map.of(), inDoubt.get() == 0)
+                        : outcome(error, partitionOf(response), inDoubt.get() == 0)));
+    }
+
+    /** Only its message tells a disk that has no room from one that has failed during the append. */
+    private static boolean isRefusal(PartitionProduceResponse response, int leader) {
+        Errors error = Errors.forCode(response.errorCode());
+        return BEFORE_APPEND.contains(error) || (error == Errors.KAFKA_STORAGE_ERROR
+                && Stream.of(ProduceResult.diskFull(leader), ProduceResult.backlogFull(leader))
+                        .anyMatch(each -> Objects.equals(each.message(), response.errorMessage())));
     }
 
     private int leaderOf(TopicIdPartition id) {
@@ -195,13 +230,13 @@ final class LaneProducer {
         return ((ProduceResponseData) response).responses().iterator().next().partitionResponses().getFirst();
     }
 
-    private static WriteOutcome outcome(Errors error, PartitionProduceResponse response) {
+    private static WriteOutcome outcome(Errors error, PartitionProduceResponse response, boolean isRefused) {
         String why = response.errorMessage() == null ? error.name() : error + ": " + response.errorMessage();
         Map<Integer, String> refusals = new HashMap<>();
         response.recordErrors().forEach(
                 each -> refusals.put(each.batchIndex(),
                         Objects.requireNonNullElse(each.batchIndexErrorMessage(), why)));
-        return new WriteOutcome(error, why, response.baseOffset(), refusals);
+        return new WriteOutcome(error, why, response.baseOffset(), refusals, isRefused);
     }
 
     /** Commits the transaction. After an error it may be committed or not. */

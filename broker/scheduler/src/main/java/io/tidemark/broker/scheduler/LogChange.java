@@ -5,6 +5,7 @@ import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What a record of the log means for the {@link ScheduleIndex}. */
 sealed interface LogChange {
@@ -13,8 +14,13 @@ sealed interface LogChange {
     /** The time of a tombstone. */
     long NEVER = -1;
 
-    /** A schedule, or with {@link #NEVER} a tombstone. */
-    record KeyWritten(ScheduleId id, long offset, long dueMs, long producerId) implements LogChange {}
+    /**
+     * A schedule, or with {@link #NEVER} a tombstone.
+     *
+     * @param target null for a tombstone or a malformed record
+     */
+    record KeyWritten(ScheduleId id, long offset, long dueMs, @Nullable String target,
+            long producerId) implements LogChange {}
 
     record TransactionEnded(long producerId, boolean isCommitted) implements LogChange {}
 
@@ -32,19 +38,22 @@ sealed interface LogChange {
                 ScheduleRecord.next(batch, in);
                 ScheduleRecord record = ScheduleRecord.read(batch, in);
                 if (record != null && record.offset() >= from)
-                    changes.add(
-                            new KeyWritten(ScheduleId.of(record.key()), record.offset(), dueMs(record),
-                                    producerId));
+                    changes.add(written(record, producerId));
             }
         }
     }
 
     /** A malformed record, which only an earlier release can have accepted, is due at once, and is then reported. */
-    private static long dueMs(ScheduleRecord record) {
+    private static KeyWritten written(ScheduleRecord record, long producerId) {
+        ScheduleId id = ScheduleId.of(record.key());
+        if (record.isTombstone())
+            return new KeyWritten(id, record.offset(), NEVER, null, producerId);
         try {
-            return record.isTombstone() ? NEVER : Schedule.of(record).dueMs();
+            Schedule schedule = Schedule.of(record);
+            // All schedules of a target share one copy of its name.
+            return new KeyWritten(id, record.offset(), schedule.dueMs(), schedule.topic().intern(), producerId);
         } catch (Schedule.MalformedSchedule e) {
-            return 0;
+            return new KeyWritten(id, record.offset(), 0, null, producerId);
         }
     }
 }

@@ -1,10 +1,12 @@
 package io.tidemark.broker.scheduler;
 
+import io.tidemark.broker.coordinator.AwaitedResponse;
 import io.tidemark.broker.scheduler.ScheduleLog.FailedRead;
 import io.tidemark.broker.scheduler.ScheduleLog.ParsedItems;
 import io.tidemark.replication.partition.Partition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +28,7 @@ final class LogReplay {
     /** Where the log ended when this broker became its leader. */
     private final long loadEndOffset;
     private final List<OffsetWaiter> waiters = new ArrayList<>();
+    private final UnreplayedWrites unreplayed = new UnreplayedWrites();
     /** The index has exactly the records below this offset, which is at most the high watermark. */
     private long nextOffset;
     private @Nullable String problem;
@@ -56,6 +59,7 @@ final class LogReplay {
         changes.forEach(index::apply);
         nextOffset = next;
         problem = null;
+        removeReplayedWrites();
         List<OffsetWaiter> reached = waiters.stream().filter(each -> each.offset() <= next).toList();
         waiters.removeAll(reached);
         reached.forEach(each -> each.task().run());
@@ -81,6 +85,24 @@ final class LogReplay {
         if (waiters.size() == MAX_WAITERS)
             waiters.removeFirst();
         waiters.add(new OffsetWaiter(offset, task));
+    }
+
+    /** As above, but calls back in any case, with whether that was within a time. */
+    void whenReplayed(long offset, int timeoutMs, Consumer<Boolean> callback) {
+        AwaitedResponse<Boolean> replayed = new AwaitedResponse<>(replica.shard(), timeoutMs,
+                isInTime -> callback.accept(isInTime != null));
+        whenReplayed(offset, () -> replayed.complete(true));
+    }
+
+    /** Returns what the index lacks. Call this once for all records of a batch that is not appended yet. */
+    UnreplayedWrites unreplayed() {
+        removeReplayedWrites();
+        return unreplayed;
+    }
+
+    /** The log does not reach the offset of a batch that it has refused. */
+    private void removeReplayedWrites() {
+        unreplayed.removeReplayed(offset -> Math.min(offset, replica.log().nextOffset()) <= nextOffset);
     }
 
     boolean isLoaded() {

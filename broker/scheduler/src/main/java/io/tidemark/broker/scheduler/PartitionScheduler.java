@@ -6,6 +6,7 @@ import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.SchedulerStatus;
 import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.record.RecordBatch;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
@@ -18,24 +19,26 @@ final class PartitionScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionScheduler.class);
     /** The longest sleep, after which it notices a jump of the clock or a change of the metadata. */
     private static final int MAX_SLEEP_MS = 500;
+    /** How long a new leader lets open transactions end by themselves. One may be the last round of its predecessor. */
+    private static final int HANDOVER_MS = 500;
 
     private final SchedulerContext context;
-    private final int leaderEpoch;
     private final SchedulerParts parts;
     private final DeliveryLane first;
     private final DeliveryLane retries;
     private Shard.Timer timer = () -> {};
     private long chargedBytes;
     private boolean hasLoaded;
+    private long handoverEndMs;
+    private boolean hasTakenOver;
     private boolean isClosed;
 
     PartitionScheduler(SchedulerContext context, Partition replica, int leaderEpoch) {
         this.context = context;
-        this.leaderEpoch = leaderEpoch;
         TopicIdPartition id = replica.id();
         ScheduleLog log = new ScheduleLog(replica, leaderEpoch, context.io());
         ScheduleIndex index = new ScheduleIndex(context.randomness().nextLong());
-        parts = new SchedulerParts(context, replica, id, log, index,
+        parts = new SchedulerParts(context, replica, id, leaderEpoch, log, index,
                 new LogReplay(replica, log, index, this::advance),
                 new HeldTargets(id, context.clock()));
         first = new DeliveryLane(parts, false, this::advance);
@@ -52,7 +55,12 @@ final class PartitionScheduler {
     }
 
     int leaderEpoch() {
-        return leaderEpoch;
+        return parts.leaderEpoch();
+    }
+
+    /** Returns whether a batch has the claims of one of its rounds. */
+    boolean hasWritten(@Nullable String transactionalId, RecordBatch batch) {
+        return first.hasWritten(transactionalId, batch) || retries.hasWritten(transactionalId, batch);
     }
 
     /** Begins the rounds that are possible now, and sets the timer for the next. */
@@ -62,7 +70,11 @@ final class PartitionScheduler {
         charge(parts.index().sizeInBytes());
         if (!hasLoaded && parts.replay().isLoaded())
             loaded();
-        long sleepMs = hasLoaded ? Math.min(advance(first), advance(retries)) : MAX_SLEEP_MS;
+        if (hasLoaded && !hasTakenOver
+                && (!parts.index().hasOpenTransactions() || context.clock().monotonicMs() >= handoverEndMs))
+            takeOver();
+        long sleepMs = hasTakenOver ? Math.min(advance(first), advance(retries))
+                : hasLoaded ? handoverEndMs - context.clock().monotonicMs() : MAX_SLEEP_MS;
         timer.cancel();
         timer = parts.shard().schedule(Math.clamp(sleepMs, 1, MAX_SLEEP_MS), () -> {
             parts.log().wake();
@@ -74,7 +86,12 @@ final class PartitionScheduler {
         hasLoaded = true;
         LOG.info("Loaded {} schedules of {} in leader epoch {}", parts.index().size(),
                 parts.id().topicPartition(),
-                leaderEpoch);
+                leaderEpoch());
+        handoverEndMs = context.clock().monotonicMs() + HANDOVER_MS;
+    }
+
+    private void takeOver() {
+        hasTakenOver = true;
         first.open();
         if (parts.index().hasOpenTransactions())
             retries.open();
@@ -127,7 +144,7 @@ final class PartitionScheduler {
                 .setPending(parts.index().size())
                 .setHeld(parts.held().all().stream().mapToLong(HeldTarget::size).sum())
                 .setOverdueMs(hasLoaded && firstDueMs < nowMs ? nowMs - firstDueMs : 0).setLoading(!hasLoaded)
-                .setPaused(isPaused()).setUnreadable(parts.replay().problem() != null)
+                .setNowMs(isTimeKnown() ? nowMs : 0).setPaused(isPaused()).setUnreadable(parts.replay().problem() != null)
                 .setProblem(
                         Stream.of(parts.replay().problem(), obstacle(), first.problem(), retries.problem())
                                 .filter(Objects::nonNull).findFirst().orElse(""))

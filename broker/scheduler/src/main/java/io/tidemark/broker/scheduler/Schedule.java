@@ -12,6 +12,7 @@ import static io.tidemark.common.wire.ScheduleHeaders.TIMESTAMP;
 import static io.tidemark.common.wire.ScheduleHeaders.TOPIC;
 
 import io.tidemark.broker.api.TopicNameChecks;
+import io.tidemark.common.wire.ScheduleOrigin;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
@@ -40,6 +41,8 @@ import org.jspecify.annotations.Nullable;
 record Schedule(ScheduleRecord record, long dueMs, String topic, int partition, @Nullable ByteBuffer key) {
     static final int BY_KEY = -1;
     static final int MAX_KEY_BYTES = 1_024;
+    static final String OVERSIZED = "A schedule may have at most %d bytes and %d headers."
+            .formatted(ScheduleRecord.MAX_BYTES, ScheduleRecord.MAX_HEADERS);
 
     /** In the year 5138. Today's time in milliseconds is greater, so that mistake is refused. */
     private static final long MAX_DUE_MS = 100_000_000_000_000L;
@@ -69,8 +72,7 @@ record Schedule(ScheduleRecord record, long dueMs, String topic, int partition, 
     /** Reads the headers of a record that is no tombstone. */
     static Schedule of(ScheduleRecord record) throws MalformedSchedule {
         if (record.isOversized())
-            throw new MalformedSchedule("A schedule may have at most %d bytes and %d headers."
-                    .formatted(ScheduleRecord.MAX_BYTES, ScheduleRecord.MAX_HEADERS));
+            throw new MalformedSchedule(OVERSIZED);
         if (record.key().remaining() > MAX_KEY_BYTES)
             throw new MalformedSchedule(
                     "The key of a schedule may have at most " + MAX_KEY_BYTES + " bytes.");
@@ -175,13 +177,26 @@ record Schedule(ScheduleRecord record, long dueMs, String topic, int partition, 
 
     /** Returns the record for the target. */
     SimpleRecord toDelivery(String source, long nowMs) {
+        ScheduleOrigin origin = origin();
         List<Header> headers = new ArrayList<>(record.headers());
         headers.removeIf(each -> each.key().startsWith(PREFIX));
         headers.add(new RecordHeader(KEY, Utils.toArray(record.key())));
         headers.add(new RecordHeader(TOPIC, Utils.utf8(source)));
-        headers.add(new RecordHeader(OFFSET, Utils.utf8(Long.toString(record.offset()))));
-        headers.add(new RecordHeader(TIMESTAMP, Utils.utf8(Long.toString(record.timestampMs() / 1_000))));
+        headers.add(new RecordHeader(OFFSET, Utils.utf8(Long.toString(origin.offset()))));
+        headers.add(new RecordHeader(TIMESTAMP, Utils.utf8(Long.toString(origin.second()))));
         return new SimpleRecord(nowMs, key, record.value(), headers.toArray(Header[]::new));
+    }
+
+    /** Returns the same schedule for a later offset. It has no delay, since the log may set a new timestamp. */
+    SimpleRecord toCopy() {
+        List<Header> headers = origin().noteIn(record.headers());
+        headers.removeIf(each -> each.key().equals(EPOCH) || each.key().equals(DELAY_MS));
+        headers.add(new RecordHeader(EPOCH, Utils.utf8(BigDecimal.valueOf(dueMs, 3).toPlainString())));
+        return record.with(headers);
+    }
+
+    private ScheduleOrigin origin() {
+        return ScheduleOrigin.of(record.offset(), record.timestampMs(), record.headers());
     }
 
     /** Returns the tombstone that ends this schedule. */

@@ -13,6 +13,7 @@ import io.tidemark.common.config.key.MemoryKeys;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
@@ -25,6 +26,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.Errors;
@@ -34,12 +38,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses at the write what could not be delivered. It checks the headers, then the producer's rights, and only then the
- * targets, so that a refusal tells nothing about a hidden topic. Thread-safe.
+ * targets, so that a refusal tells nothing about a hidden topic. {@link ScheduleAppend} has the last word. Thread-safe.
  */
 public final class ScheduleAdmission implements ScheduleValidation {
     static final int MAX_TARGETS = 1_000;
     /** How long a batch waits for a target that is unknown. The producer may just have created it through another broker. */
     static final int METADATA_WAIT_MS = 500;
+    /** How long a batch waits for a new leader to load its schedules. */
+    private static final int LOAD_WAIT_MS = 5_000;
+    private static final int LOAD_POLL_MS = 50;
     /** How much of the heap the copies for schema validation may take, beside that of one batch. */
     private static final long MAX_COPIED_BYTES = 8 << 20;
     private static final Optional<Invalid> BUSY = Optional
@@ -62,23 +69,43 @@ public final class ScheduleAdmission implements ScheduleValidation {
     }
 
     @Override
-    public CompletableFuture<Optional<Invalid>> check(Partition leader, ByteBuffer bytes,
-            ApiRequest<?> request) {
+    public ScheduleVerdict check(Partition leader, ByteBuffer bytes, ApiRequest<?> request) {
         ScheduleBatch batch = new ScheduleBatch(leader.id(), bytes);
         TopicImage own = context.images().get().topics().topic(leader.id().topicId());
         if (own == null)
-            return CompletableFuture
-                    .completedFuture(Optional.of(new Invalid(Errors.UNKNOWN_TOPIC_OR_PARTITION, null)));
+            return ScheduleVerdict.of(Optional.of(new Invalid(Errors.UNKNOWN_TOPIC_OR_PARTITION, null)));
         Map<String, Integer> counts = new LinkedHashMap<>();
         Optional<Invalid> refusal = batch
                 .check((_, record) -> checkHeaders(record, leader.id().partition(), own.partitions().size(),
                         counts))
                 .or(() -> checkBudget(leader, bytes, request, counts));
-        if (refusal.isPresent() || counts.isEmpty())
-            return CompletableFuture.completedFuture(refusal);
-        return checkRights(counts.keySet(), request).thenCompose(denial -> denial.isPresent()
-                ? CompletableFuture.completedFuture(denial)
-                : awaitMetadata(leader.shard(), counts.keySet()).thenCompose(_ -> checkTargets(batch)));
+        if (refusal.isPresent() || (counts.isEmpty() && hasOwnClaims(leader, bytes, request)))
+            return ScheduleVerdict.of(refusal);
+        CompletableFuture<Optional<Map<String, Boolean>>> rights = formerTargets(leader, batch)
+                .thenCompose(former -> findRights(counts.keySet(), former, request));
+        WriterIdentity writer = counts.isEmpty() ? null
+                : context.writers().identify(request.connection().identity());
+        return new ScheduleVerdict(rights.thenCompose(found -> checkTargets(leader, batch, counts.keySet(), found)),
+                valid -> new ScheduleAppend(leader, schedulerOf(leader),
+                        context.writers().hasAuthorizer() ? rights.resultNow().orElseThrow() : null, writer)
+                        .complete(valid));
+    }
+
+    private @Nullable PartitionScheduler schedulerOf(Partition leader) {
+        return schedulers.find(leader.shard(), leader.id());
+    }
+
+    /** A target that the brokers may not write to must not stop the claims for the others. */
+    private boolean hasOwnClaims(Partition leader, ByteBuffer bytes, ApiRequest<?> request) {
+        PartitionScheduler scheduler = schedulerOf(leader);
+        return scheduler != null
+                && scheduler.hasWritten(transactionalId(request), new RecordBatch().wrap(bytes, bytes.position()));
+    }
+
+    /** Returns whether the partition is a copy, which has no scheduler and refuses every write. */
+    static boolean isReadOnly(Partition leader) {
+        PartitionRegistration registration = leader.registration();
+        return registration != null && registration.isReadOnly();
     }
 
     /** @param counts gets the number of schedules for each target */
@@ -115,24 +142,60 @@ public final class ScheduleAdmission implements ScheduleValidation {
                             + " schedules. Cancel some, or raise " + MemoryKeys.MEMORY_BUDGET_SCHEDULES_BYTES
                             + "."));
         // The budget does not count yet what is being replayed.
-        PartitionScheduler scheduler = schedulers.find(leader.shard(), leader.id());
+        PartitionScheduler scheduler = schedulerOf(leader);
         long unreplayed = scheduler == null ? 0 : scheduler.parts().replay().unreplayedRecords();
         return bytes + unreplayed * recordBytes <= budget.limitBytes() - budget.usedBytes()
                 ? Optional.empty() : BUSY;
     }
 
     private static boolean isOfScheduler(ApiRequest<?> request) {
-        return request.body() instanceof ProduceRequestData body && body.transactionalId() != null
-                && body.transactionalId().startsWith(LaneProducer.ID_PREFIX);
+        String id = transactionalId(request);
+        return id != null && id.startsWith(LaneProducer.ID_PREFIX);
     }
 
-    private CompletableFuture<Optional<Invalid>> checkRights(Set<String> targets, ApiRequest<?> request) {
-        CompletableFuture<Optional<Invalid>> result = new CompletableFuture<>();
-        writable.resolve(request, targets::stream, rights -> result.complete(rights.isEmpty() ? BUSY
-                : targets.stream().filter(rights.get().negate()).findFirst()
-                        .map(denied -> new Invalid(Errors.TOPIC_AUTHORIZATION_FAILED,
-                                "A schedule needs the right to write to its target, " + denied + "."))));
+    private static @Nullable String transactionalId(ApiRequest<?> request) {
+        return request.body() instanceof ProduceRequestData body ? body.transactionalId() : null;
+    }
+
+    /** Returns the targets of the schedules that a batch would replace or cancel, if rights depend on them. */
+    private CompletableFuture<Set<String>> formerTargets(Partition leader, ScheduleBatch batch) {
+        CompletableFuture<Set<String>> targets = new CompletableFuture<>();
+        findFormerTargets(leader, batch, LOAD_WAIT_MS, targets::complete);
+        return targets;
+    }
+
+    /** Passes none if the leader is still loading in the end, for which {@link ScheduleAppend} refuses the batch. */
+    private void findFormerTargets(Partition leader, ScheduleBatch batch, int waitMs, Consumer<Set<String>> done) {
+        PartitionScheduler scheduler = schedulerOf(leader);
+        if (!context.writers().hasAuthorizer() || isReadOnly(leader) || !leader.isLeader() || waitMs <= 0)
+            done.accept(Set.of());
+        else if (scheduler != null && scheduler.parts().replay().isLoaded())
+            done.accept(ScheduleAppend.formerTargets(scheduler.parts(), batch));
+        else
+            leader.shard().schedule(LOAD_POLL_MS,
+                    () -> findFormerTargets(leader, batch, waitMs - LOAD_POLL_MS, done));
+    }
+
+    /** Returns for each target whether the producer may write to it; nothing if the authorizer has failed. */
+    private CompletableFuture<Optional<Map<String, Boolean>>> findRights(Set<String> targets, Set<String> former,
+            ApiRequest<?> request) {
+        List<String> all = Stream.concat(targets.stream(), former.stream()).distinct().toList();
+        if (all.isEmpty())
+            return CompletableFuture.completedFuture(Optional.of(Map.of()));
+        CompletableFuture<Optional<Map<String, Boolean>>> result = new CompletableFuture<>();
+        writable.resolve(request, all::stream, rights -> result.complete(
+                rights.map(isWritable -> all.stream().collect(Collectors.toMap(each -> each, isWritable::test)))));
         return result;
+    }
+
+    private CompletableFuture<Optional<Invalid>> checkTargets(Partition leader, ScheduleBatch batch,
+            Set<String> targets, Optional<Map<String, Boolean>> rights) {
+        Optional<Invalid> denial = rights.isEmpty() ? BUSY
+                : targets.stream().filter(each -> !rights.get().getOrDefault(each, false)).findFirst()
+                        .map(denied -> new Invalid(Errors.TOPIC_AUTHORIZATION_FAILED,
+                                "A schedule needs the right to write to its target, " + denied + "."));
+        return denial.isPresent() || targets.isEmpty() ? CompletableFuture.completedFuture(denial)
+                : awaitMetadata(leader.shard(), targets).thenCompose(_ -> checkContents(batch));
     }
 
     private CompletableFuture<?> awaitMetadata(Shard shard, Set<String> targets) {
@@ -144,7 +207,7 @@ public final class ScheduleAdmission implements ScheduleValidation {
         return known;
     }
 
-    private CompletableFuture<Optional<Invalid>> checkTargets(ScheduleBatch batch) {
+    private CompletableFuture<Optional<Invalid>> checkContents(ScheduleBatch batch) {
         TargetTopics targets = new TargetTopics(context.images());
         Map<String, TargetRecords> validated = new LinkedHashMap<>();
         TargetTopic own = targets.find(batch.partition().topic());

@@ -1,17 +1,27 @@
 package io.tidemark.broker.scheduler;
 
+import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.BatchValidation.Invalid;
 import io.tidemark.broker.produce.BatchValidation.InvalidRecord;
+import io.tidemark.broker.produce.BatchValidation.Valid;
 import io.tidemark.broker.produce.RecordChecks;
+import io.tidemark.common.wire.ScheduleNote;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** A producer's batch for a topic with schedules, which must be well-formed and unchanged while this is in use. */
@@ -22,6 +32,50 @@ record ScheduleBatch(TopicIdPartition partition, ByteBuffer bytes) {
         /** Returns why a record is refused; otherwise null. */
         @Nullable
         String objection(int index, ScheduleRecord record) throws Schedule.MalformedSchedule;
+    }
+
+    /** Sees the records of a batch that has passed its checks. */
+    @FunctionalInterface
+    interface ScheduleVisitor {
+        void visit(ScheduleRecord record) throws Schedule.MalformedSchedule;
+    }
+
+    /** Visits the records of a batch whose headers have been checked. */
+    void forEach(ScheduleVisitor visitor) {
+        RecordBatch batch = new RecordBatch().wrap(bytes, bytes.position());
+        try (RecordInput in = new RecordInput(batch)) {
+            for (int i = 0; i < batch.recordCount(); i++) {
+                ScheduleRecord.next(batch, in);
+                visitor.visit(Objects.requireNonNull(ScheduleRecord.read(batch, in)));
+            }
+        } catch (IOException | Schedule.MalformedSchedule e) {
+            throw new IllegalStateException("a checked batch for " + partition + " is invalid", e);
+        }
+    }
+
+    /** Returns such a batch with the note of its writer in each schedule. */
+    BatchValidation withWriter(WriterIdentity writer, int maxBytes) {
+        RecordBatch batch = new RecordBatch().wrap(bytes, bytes.position());
+        String note = writer.toNote();
+        long noteBytes = Utils.utf8Length(note);
+        if (noteBytes > ScheduleRecord.MAX_NOTE_BYTES || noteBytes * batch.recordCount() > ScheduleRecord.MAX_BYTES)
+            return new Invalid(Errors.MESSAGE_TOO_LARGE,
+                    "The batch has no room for the name of its writer in each schedule.");
+        if (batch.hasProducerId() ? batch.producerEpoch() < 0 || batch.baseSequence() < 0
+                : batch.isTransactional())
+            return new Invalid(Errors.INVALID_RECORD, "The batch lacks its producer's id, epoch or sequence number.");
+        return new Valid(FittedBatch.build(codec -> rebuilt(batch, codec, note),
+                Compression.of(CompressionType.forId(batch.codec())).build(), maxBytes));
+    }
+
+    private MemoryRecords rebuilt(RecordBatch batch, Compression codec, String note) {
+        MemoryRecordsBuilder builder = MemoryRecords.builder(ByteBuffer.allocate(batch.sizeInBytes()),
+                RecordBatch.MAGIC, codec, TimestampType.CREATE_TIME, 0, RecordBatch.NO_TIMESTAMP,
+                Math.max(RecordBatch.NO_PRODUCER_ID, batch.producerId()), batch.producerEpoch(),
+                batch.baseSequence(), batch.isTransactional(), batch.leaderEpoch());
+        forEach(record -> builder.append(record.with(
+                record.isTombstone() ? record.headers() : ScheduleNote.WRITER.setIn(record.headers(), note))));
+        return builder.build();
     }
 
     /** Applies a check to the records, and returns the refusal of the batch if any of them fails. */
@@ -54,7 +108,9 @@ record ScheduleBatch(TopicIdPartition partition, ByteBuffer bytes) {
     private static @Nullable String objection(ScheduleCheck check, int index,
             @Nullable ScheduleRecord record) {
         try {
-            return record == null ? "A schedule needs a key, which is its id."
+            if (record == null)
+                return "A schedule needs a key, which is its id.";
+            return record.headers().size() > ScheduleRecord.MAX_HEADERS ? Schedule.OVERSIZED
                     : check.objection(index, record);
         } catch (Schedule.MalformedSchedule e) {
             return e.why();

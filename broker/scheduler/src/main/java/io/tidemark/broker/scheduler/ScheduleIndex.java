@@ -106,7 +106,8 @@ final class ScheduleIndex {
             remove(replaced);
         }
         if (written.dueMs() != LogChange.NEVER) {
-            PendingSchedule schedule = new PendingSchedule(written.id(), written.offset(), written.dueMs());
+            PendingSchedule schedule = new PendingSchedule(written.id(), written.offset(), written.dueMs(),
+                    written.target());
             table.add(schedule);
             waiting.add(schedule);
         }
@@ -152,6 +153,16 @@ final class ScheduleIndex {
         return taken.contains(schedule);
     }
 
+    /** Returns whether a round is running that has schedules left. */
+    boolean hasTaken() {
+        return !taken.isEmpty();
+    }
+
+    /** Returns whether exactly one open transaction has written a key, and that is this producer's. */
+    boolean isLockedOnlyBy(ScheduleId id, long producerId) {
+        return locks.getOrDefault(id, Map.of()).keySet().equals(Set.of(producerId));
+    }
+
     /** Lets a pending schedule wait for its next delivery. */
     void release(PendingSchedule schedule) {
         (locks.containsKey(schedule.id()) ? locked : waiting).add(schedule);
@@ -179,6 +190,13 @@ final class ScheduleIndex {
     @Nullable
     PendingSchedule get(ScheduleId id) {
         return table.get(id);
+    }
+
+    /** Returns the targets of a key's pending schedule, and of those that open transactions have written for it. */
+    Stream<String> targetsOf(ScheduleId id) {
+        return Stream.concat(Stream.ofNullable(get(id)).flatMap(each -> Stream.ofNullable(each.target)),
+                locks.getOrDefault(id, Map.of()).values().stream()
+                        .flatMap(each -> Stream.ofNullable(each.target())));
     }
 
     int size() {

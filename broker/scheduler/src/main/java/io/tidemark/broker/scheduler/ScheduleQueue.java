@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -96,6 +97,23 @@ final class ScheduleQueue {
 
     private static boolean isBefore(PendingSchedule one, PendingSchedule other) {
         return PendingSchedule.EARLIEST_FIRST.compare(one, other) < 0;
+    }
+
+    /** Returns the earliest wanted schedules of some queues. It searches all of them if one of the earliest is not wanted. */
+    static List<PendingSchedule> earliest(List<ScheduleQueue> queues, int limit, Predicate<PendingSchedule> isWanted) {
+        List<PendingSchedule> first = earliest(queues.stream(), limit);
+        if (first.stream().allMatch(isWanted))
+            return first;
+        PriorityQueue<PendingSchedule> found = new PriorityQueue<>(PendingSchedule.EARLIEST_FIRST.reversed());
+        for (ScheduleQueue queue : queues) {
+            for (PendingSchedule each : Arrays.asList(queue.heap).subList(0, queue.size)) {
+                if ((found.size() < limit || isBefore(each, found.element())) && isWanted.test(each))
+                    found.add(each);
+                if (found.size() > limit)
+                    found.remove();
+            }
+        }
+        return found.stream().sorted(PendingSchedule.EARLIEST_FIRST).toList();
     }
 
     /** Returns the earliest schedules of some queues, in a time that does not depend on their sizes. */

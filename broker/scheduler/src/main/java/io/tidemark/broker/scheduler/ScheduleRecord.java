@@ -1,5 +1,6 @@
 package io.tidemark.broker.scheduler;
 
+import io.tidemark.common.wire.ScheduleNote;
 import io.tidemark.replication.log.LogConfig.RecordRules;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.RecordInput;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,11 @@ record ScheduleRecord(long offset, long timestampMs, ByteBuffer key, @Nullable B
         int bytes, boolean isOversized) {
     static final int MAX_BYTES = 8 << 20;
     static final int MAX_HEADERS = 1_000;
+    /** The most that the note of a writer may take. */
+    static final int MAX_NOTE_BYTES = 4 << 10;
+    /** A stored record exceeds a producer's limits by its {@link ScheduleNote}s. */
+    private static final int MAX_STORED_BYTES = MAX_BYTES + 2 * MAX_NOTE_BYTES;
+    private static final int MAX_STORED_HEADERS = MAX_HEADERS + ScheduleNote.values().length;
 
     /** Reads the next record up to its key, and returns its offset. Then comes {@link #read}, or a skip. */
     static long next(RecordBatch batch, RecordInput in) throws IOException {
@@ -37,9 +44,9 @@ record ScheduleRecord(long offset, long timestampMs, ByteBuffer key, @Nullable B
         long offset = batch.baseOffset() + in.offsetDelta();
         int bytes = (int) in.remaining();
         ByteBuffer key = in.bytes(in.number());
-        ByteBuffer value = bytes > MAX_BYTES ? null : in.bytes(in.number());
-        long count = bytes > MAX_BYTES ? Long.MAX_VALUE : in.number();
-        boolean isOversized = count > MAX_HEADERS;
+        ByteBuffer value = bytes > MAX_STORED_BYTES ? null : in.bytes(in.number());
+        long count = bytes > MAX_STORED_BYTES ? Long.MAX_VALUE : in.number();
+        boolean isOversized = count > MAX_STORED_HEADERS;
         List<Header> headers = isOversized ? List.of() : headers(in, count);
         in.skipRemaining();
         return key == null ? null
@@ -58,8 +65,14 @@ record ScheduleRecord(long offset, long timestampMs, ByteBuffer key, @Nullable B
         return headers;
     }
 
+    /** Returns this record with other headers, for a new batch. Kafka's builder accepts no other negative timestamp. */
+    SimpleRecord with(List<Header> others) {
+        return new SimpleRecord(Math.max(RecordBatch.NO_TIMESTAMP, timestampMs), key, value,
+                others.toArray(Header[]::new));
+    }
+
     /** Returns whether compaction takes it for the deletion of its key. */
     boolean isTombstone() {
-        return value == null && bytes <= MAX_BYTES;
+        return value == null && bytes <= MAX_STORED_BYTES;
     }
 }

@@ -1,12 +1,15 @@
 package io.tidemark.broker.scheduler;
 
 import com.google.protobuf.ByteString;
+import io.tidemark.broker.access.Authorization;
 import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.coordinator.AwaitedResponse;
+import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.OperationRule;
+import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.scheduler.HeldTargets.HeldTarget;
 import io.tidemark.broker.scheduler.ScheduleLookup.FoundRecord;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -45,24 +49,55 @@ final class ScheduleStatuses {
 
     private final HostedSchedulers schedulers;
     private final ReplicaHost replicas;
+    private final Authorization authorization;
     private final AtomicInteger listings = new AtomicInteger();
 
-    ScheduleStatuses(HostedSchedulers schedulers, ReplicaHost replicas) {
+    ScheduleStatuses(HostedSchedulers schedulers, ReplicaHost replicas, Authorization authorization) {
         this.schedulers = schedulers;
         this.replicas = replicas;
+        this.authorization = authorization;
     }
 
     List<NodeOperation<?>> operations() {
-        // A reader of the topic could read the names of its targets, too.
         OperationRule<SchedulesRequest> rule = OperationRule.<SchedulesRequest>requiring(
-                (request, _) -> List
-                        .of(new AccessRight(AclOperation.READ, ResourceType.TOPIC, request.getTopic())))
-                .showingAll();
+                (request, _) -> List.of(onTopic(AclOperation.DESCRIBE, request.getTopic())))
+                .showing(SchedulesPart.class, ScheduleStatuses::withoutHiddenTargets);
         return List.of(NodeOperation.ofCluster(this::describe),
                 new NodeOperation<>(NodeStatusRequest::hasSchedules, NodeStatusRequest::getSchedules, rule,
                         OperationAudit.oncePer(AUDIT_PERIOD,
                                 request -> "Lists the schedules of topic " + request.getTopic()),
                         this::list));
+    }
+
+    // ---- rights
+
+    private static AccessRight onTopic(AclOperation operation, String topic) {
+        return new AccessRight(operation, ResourceType.TOPIC, topic);
+    }
+
+    /** A record without a target, which is malformed, is shown to those who could read it anyway. */
+    private static boolean maySee(Predicate<AccessRight> has, String source, String target) {
+        return target.isEmpty() ? has.test(onTopic(AclOperation.READ, source))
+                : has.test(onTopic(AclOperation.WRITE, target)) || has.test(onTopic(AclOperation.READ, target));
+    }
+
+    private static SchedulesPart withoutHiddenTargets(VisibleStatus visible, SchedulesPart part) {
+        ScheduleListing listing = part.getScheduleListing();
+        return part.toBuilder().setScheduleListing(listing.toBuilder().clearSchedules()
+                .addAllSchedules(listing.getSchedulesList().stream()
+                        .filter(each -> maySee(visible.client()::has, listing.getStatus().getTopic(),
+                                each.getTarget()))
+                        .toList()))
+                .build();
+    }
+
+    /** Selects a client's schedules on the shard, so that those of others do not use up its limit. */
+    private Predicate<PendingSchedule> visibleTo(ClientConnection client, String source) {
+        Map<String, Boolean> byTarget = new HashMap<>();
+        Predicate<AccessRight> has = right -> authorization.isAllowed(client.principal(), client.remoteAddress(),
+                right);
+        return each -> byTarget.computeIfAbsent(Objects.requireNonNullElse(each.target, ""),
+                target -> maySee(has, source, target));
     }
 
     // ---- the status of the cluster
@@ -117,11 +152,15 @@ final class ScheduleStatuses {
             response.arrived(refusal(Errors.COORDINATOR_LOAD_IN_PROGRESS));
         else if (id == null)
             response.arrived(refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION));
-        else
-            list(id, request, response::arrived);
+        else if (authorization.plugin().isEmpty())
+            list(id, request, visibleTo(call.connection(), request.getTopic()), response::arrived);
+        else // A plug-in cannot be asked on the shard, so the rule chooses among as many as possible.
+            list(id, request.toBuilder().setLimit(request.getLimit() > 0 ? MAX_LISTED : 0).build(), _ -> true,
+                    response::arrived);
     }
 
-    private void list(TopicIdPartition id, SchedulesRequest request, Consumer<ScheduleListing> callback) {
+    private void list(TopicIdPartition id, SchedulesRequest request, Predicate<PendingSchedule> isVisible,
+            Consumer<ScheduleListing> callback) {
         Shard shard = replicas.of(id.topicPartition()).shard();
         shard.dispatch(() -> {
             PartitionScheduler scheduler = schedulers.find(shard, id);
@@ -132,14 +171,13 @@ final class ScheduleStatuses {
             else // So that a client finds what it has just written.
                 scheduler.parts().replay().whenReplayed(
                         scheduler.parts().replica().log().highWatermark(),
-                        () -> list(scheduler, request, callback));
+                        () -> list(scheduler, select(scheduler.parts(), request, isVisible), callback));
         }, () -> callback.accept(refusal(Errors.REQUEST_TIMED_OUT)));
     }
 
-    private static void list(PartitionScheduler scheduler, SchedulesRequest request,
+    private static void list(PartitionScheduler scheduler, List<PendingSchedule> wanted,
             Consumer<ScheduleListing> callback) {
         SchedulerParts parts = scheduler.parts();
-        List<PendingSchedule> wanted = select(parts, request);
         new ScheduleLookup<>(parts.log(), wanted, Long.MAX_VALUE, ScheduleStatuses::listed, records -> {
             ScheduleListing.Builder listing = ScheduleListing.newBuilder().setStatus(scheduler.status());
             Map<ScheduleQueue, String> reasons = reasons(parts.held());
@@ -155,12 +193,13 @@ final class ScheduleStatuses {
         }).readNext();
     }
 
-    private static List<PendingSchedule> select(SchedulerParts parts, SchedulesRequest request) {
+    private static List<PendingSchedule> select(SchedulerParts parts, SchedulesRequest request,
+            Predicate<PendingSchedule> isVisible) {
         if (!request.hasKey())
             return ScheduleQueue.earliest(
                     Stream.concat(parts.index().queues(),
-                            parts.held().all().stream().flatMap(HeldTarget::queues)),
-                    Math.clamp(request.getLimit(), 0, MAX_LISTED));
+                            parts.held().all().stream().flatMap(HeldTarget::queues)).toList(),
+                    Math.clamp(request.getLimit(), 0, MAX_LISTED), isVisible);
         PendingSchedule found = parts.index().get(ScheduleId.of(request.getKey().asReadOnlyByteBuffer()));
         return found == null ? List.of() : List.of(found);
     }

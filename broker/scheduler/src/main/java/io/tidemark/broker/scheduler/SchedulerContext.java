@@ -14,12 +14,13 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param io threads that may block
  * @param createTransactionTopic starts to create {@code __transaction_state}
  * @param transactionTimeoutMs after which a coordinator aborts a round whose leader has gone
+ * @param writers of the schedules
  * @param first for the first attempts at schedules
  * @param retries for those that are held
  */
 public record SchedulerContext(MetadataCache images, Clock clock, Randomness randomness, Executor io,
-        MemoryBudget budget, Runnable createTransactionTopic, int transactionTimeoutMs, LaneResources first,
-        LaneResources retries) {
+        MemoryBudget budget, Runnable createTransactionTopic, int transactionTimeoutMs, WriterRights writers,
+        LaneResources first, LaneResources retries) {
     /**
      * What the lanes of one kind share. The kinds share nothing, so that a target which does not respond holds up only
      * retries.

@@ -36,6 +36,7 @@ public final class SchedulerService implements BrokerService {
                         broker.io(), broker.budgets().of(StateKind.SCHEDULES),
                         () -> broker.topics().createMissing(Topic.TRANSACTION_STATE_TOPIC_NAME, null),
                         timeoutMs,
+                        new WriterRights(broker.authorization(), broker.images(), broker.config().listeners()),
                         new LaneResources(broker.peers().get(), new AtomicInteger(rounds)),
                         new LaneResources(broker.peers().get(), new AtomicInteger(rounds / 2))),
                 broker.replicas());
@@ -48,7 +49,7 @@ public final class SchedulerService implements BrokerService {
 
     @Override
     public List<NodeOperation<?>> operations() {
-        return new ScheduleStatuses(schedulers, broker.replicas()).operations();
+        return new ScheduleStatuses(schedulers, broker.replicas(), broker.authorization()).operations();
     }
 
     @Override

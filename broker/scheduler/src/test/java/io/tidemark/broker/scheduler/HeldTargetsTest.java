@@ -18,7 +18,7 @@ class HeldTargetsTest {
     private final HeldTargets held = new HeldTargets(new TopicIdPartition(Uuid.ONE_UUID, 0, "timers"), clock);
 
     private static PendingSchedule schedule(int number) {
-        return new PendingSchedule(new ScheduleId(number, 0), number, number);
+        return new PendingSchedule(new ScheduleId(number, 0), number, number, null);
     }
 
     private HeldTarget awaitTurn() {

@@ -4,20 +4,15 @@ import static io.tidemark.broker.scheduler.Schedules.to;
 import static io.tidemark.broker.scheduler.Schedules.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.api.TestRequests;
-import io.tidemark.broker.api.records.ScheduleValidation;
 import io.tidemark.broker.produce.SchemaValidation;
-import io.tidemark.broker.scheduler.SchedulerContext.LaneResources;
-import io.tidemark.broker.service.BrokerContext;
-import io.tidemark.broker.transactional.TransactionVerification;
 import io.tidemark.common.budget.MemoryBudget;
+import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.system.SystemClock;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -38,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Writes schedules to a broker whose clients may write to all topics but those named {@code secret...}. */
+/** Writes schedules to a broker whose clients may write to all topics but those with the prefix {@link #closed}. */
 class ScheduleAdmissionTest {
     private static final int BUDGET_SCHEDULES = 20_000;
     private static final Map<String, String> SCHEDULER = Map.of("scheduler.enable", "true", "cleanup.policy",
@@ -47,9 +42,11 @@ class ScheduleAdmissionTest {
     private final MemoryBudget budget = new MemoryBudget(BUDGET_SCHEDULES * ScheduleIndex.SCHEDULE_BYTES);
     private final TestBroker broker;
     private final Uuid timers;
+    private volatile String closed = "secret";
 
     ScheduleAdmissionTest(@TempDir Path root) throws Exception {
-        broker = new TestBroker(root, new SchedulerFeature());
+        broker = new TestBroker(root, new SchedulerFeature(budget, _ -> topic -> !topic.startsWith(closed)),
+                "authorizer.class.name=" + SecurityKeys.STANDARD_AUTHORIZER);
         timers = broker.topic("timers", 1, SCHEDULER);
         broker.topic("orders", 2, Map.of("max.message.bytes", "1000", "cleanup.policy", "compact"));
     }
@@ -57,32 +54,6 @@ class ScheduleAdmissionTest {
     @AfterEach
     void stop() {
         broker.close();
-    }
-
-    private final class SchedulerFeature implements TestBroker.Feature {
-        private ScheduleValidation admission = ScheduleValidation.UNSUPPORTED;
-
-        @Override
-        public List<ApiHandler<?, ?>> join(BrokerContext context) {
-            LaneResources lanes = new LaneResources(context.peers().get(), new AtomicInteger(1));
-            admission = new ScheduleAdmission(
-                    new HostedSchedulers(
-                            new SchedulerContext(context.images(), context.clock(), context.randomness(),
-                                    context.io(), budget, () -> {}, 1_000, lanes, lanes),
-                            context.replicas()),
-                    _ -> topic -> !topic.startsWith("secret"), schemas());
-            return List.of();
-        }
-
-        @Override
-        public TransactionVerification verifier() {
-            return (_, _, _, callback) -> callback.accept(Errors.NONE);
-        }
-
-        @Override
-        public ScheduleValidation schedules() {
-            return admission;
-        }
     }
 
     private PartitionProduceResponse write(SimpleRecord... records) throws Exception {
@@ -172,6 +143,55 @@ class ScheduleAdmissionTest {
     }
 
     @Test
+    void replacingOrCancellingNeedsTheRightOnThePendingSchedulesTarget() throws Exception {
+        broker.topic("billing", 1);
+        write(to("billing", "theirs"), to("orders", "ours"));
+        closed = "billing";
+
+        for (SimpleRecord each : List.of(to("orders", "theirs"), tombstone("theirs", ""))) {
+            assertRefused(Errors.TOPIC_AUTHORIZATION_FAILED, "for another topic", to("orders", "new"), each);
+            assertThat(write(each).errorMessage()).doesNotContain("billing");
+        }
+        assertThat(TestRequests.error(write(tombstone("ours", ""), tombstone("unknown", ""))))
+                .isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void scheduleIsProtectedBeforeItIsReplayed() throws Exception {
+        broker.topic("billing", 1);
+        write(to("orders", "first"));
+        broker.blockIo();
+        write(to("billing", "theirs"));
+        closed = "billing";
+
+        assertRefused(Errors.TOPIC_AUTHORIZATION_FAILED, "for another topic", tombstone("theirs", ""));
+        broker.unblockIo();
+    }
+
+    @Test
+    void scheduleOfAnOpenTransactionIsProtected() throws Exception {
+        broker.topic("billing", 1);
+        assertThat(writeInTransaction("application", 1, 0, to("billing", "theirs"))).isEqualTo(Errors.NONE);
+        closed = "billing";
+
+        assertRefused(Errors.TOPIC_AUTHORIZATION_FAILED, "for another topic", to("orders", "theirs"));
+        assertThat(writeInTransaction(LaneProducer.ID_PREFIX + "other", 2, 0, tombstone("theirs", "")))
+                .isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
+    }
+
+    @Test
+    void batchAtTheLimitOfItsTopicHasRoomForItsWriter() throws Exception {
+        MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE,
+                many(100, each -> to("orders", "k" + each, 1, "h ".repeat(ScheduleRecord.MAX_HEADERS - 2))));
+        Uuid full = broker.topic("full", 1, Map.of("scheduler.enable", "true", "cleanup.policy", "compact",
+                "max.message.bytes", Integer.toString(batch.sizeInBytes())));
+        broker.setOnTopic("orders", "max.message.bytes", "100000");
+
+        assertThat(TestRequests.error(TestRequests.write(broker, TestRequests.BY_ID_VERSION, "full", full, 0, batch)))
+                .isEqualTo(Errors.NONE);
+    }
+
+    @Test
     void keyIsAcceptedOnlyInThePartitionThatItsCancellationWouldReach() throws Exception {
         Uuid spread = broker.topic("spread", 3, SCHEDULER);
         int expected = BuiltInPartitioner.partitionForKey(Utils.utf8("a"), 3);
@@ -209,9 +229,13 @@ class ScheduleAdmissionTest {
     }
 
     private Errors cancelInTransaction(String id, long producerId, int first) throws Exception {
+        return writeInTransaction(id, producerId, first, many(1_000, each -> tombstone("k" + (first + each), "")));
+    }
+
+    private Errors writeInTransaction(String id, long producerId, int sequence, SimpleRecord... records)
+            throws Exception {
         MemoryRecords batch = MemoryRecords.withTransactionalRecords(Compression.NONE, producerId, (short) 0,
-                first,
-                many(1_000, each -> tombstone("k" + (first + each), "")));
+                sequence, records);
         ProduceResponseData response = broker.sendAndReceive(ApiKeys.PRODUCE, TestRequests.BY_ID_VERSION,
                 TestRequests
                         .produce(-1, TestRequests.to("timers", timers, TestRequests.part(0, batch)))

@@ -31,7 +31,7 @@ class ScheduleIndexTest {
     }
 
     private void write(int key, long dueMs, long producerId) {
-        index.apply(new KeyWritten(id(key), nextOffset++, dueMs, producerId));
+        index.apply(new KeyWritten(id(key), nextOffset++, dueMs, null, producerId));
     }
 
     private void write(int key, long dueMs) {
@@ -100,7 +100,7 @@ class ScheduleIndexTest {
             long producerId = random.nextInt(4) - 1L;
             KeyWritten written = new KeyWritten(id(random.nextInt(random.oneIn(2) ? 20 : 5_000)),
                     nextOffset++,
-                    random.oneIn(10) == step < 20_000 ? LogChange.NEVER : random.nextInt(1_000), producerId);
+                    random.oneIn(10) == step < 20_000 ? LogChange.NEVER : random.nextInt(1_000), null, producerId);
             index.apply(written);
             if (producerId == LogChange.NO_TRANSACTION)
                 commit.accept(written);

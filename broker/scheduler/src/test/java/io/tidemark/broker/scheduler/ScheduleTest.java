@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.tidemark.broker.scheduler.Schedule.MalformedSchedule;
+import io.tidemark.common.wire.ScheduleNote;
+import java.nio.ByteBuffer;
+import java.util.List;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
@@ -63,6 +67,27 @@ class ScheduleTest {
         assertThat(delivery)
                 .isEqualTo(new SimpleRecord(5, Utils.utf8("id"), Utils.utf8("value"), Schedules.headers(
                         "trace=1 trace=2 scheduler-key=id scheduler-topic=timers scheduler-offset=7 scheduler-timestamp=1700000000")));
+    }
+
+    @Test
+    void copyIsDueAtTheSameTimeAndIsDeliveredAsItsOriginal() throws Exception {
+        Schedule original = schedule("trace=1 scheduler-delay-ms=1500" + TO_ORDERS);
+        SimpleRecord stored = original.toCopy();
+
+        Schedule copy = Schedule.of(new ScheduleRecord(99, Schedules.NOW_MS + 60_000, stored.key(), stored.value(),
+                List.of(stored.headers()), 100, false));
+
+        assertThat(copy.dueMs()).isEqualTo(original.dueMs());
+        assertThat(copy.toDelivery("timers", 5)).isEqualTo(original.toDelivery("timers", 5));
+    }
+
+    @Test
+    void noteOfTheLeaderReplacesThatOfAProducer() {
+        WriterIdentity writer = Schedules.writer("CN=Ann Lee", true);
+        List<Header> claimed = ScheduleNote.WRITER.setIn(List.of(), Schedules.writer("admin", false).toNote());
+
+        assertThat(WriterIdentity.of(new ScheduleRecord(0, 0, ByteBuffer.allocate(1), null,
+                ScheduleNote.WRITER.setIn(claimed, writer.toNote()), 100, false))).isEqualTo(writer);
     }
 
     @Test

@@ -1,11 +1,13 @@
 package io.tidemark.broker.scheduler;
 
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.utils.Utils;
 
 /** Builds the records of schedules. */
@@ -35,6 +37,11 @@ final class Schedules {
 
     static SimpleRecord to(String target, String key) {
         return to(target, key, 1, "");
+    }
+
+    static WriterIdentity writer(String user, boolean isScramUser) {
+        return new WriterIdentity(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, user),
+                InetAddress.getLoopbackAddress(), "PLAINTEXT", isScramUser, false);
     }
 
     static SimpleRecord tombstone(String key, String headers) {

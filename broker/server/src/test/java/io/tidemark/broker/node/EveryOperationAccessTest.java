@@ -37,6 +37,7 @@ import io.tidemark.common.status.GroupsPart;
 import io.tidemark.common.status.GroupsRequest;
 import io.tidemark.common.status.HostedLog;
 import io.tidemark.common.status.HostedLogsPart;
+import io.tidemark.common.status.ListedSchedule;
 import io.tidemark.common.status.LossesPart;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
@@ -255,17 +256,20 @@ class EveryOperationAccessTest {
     }
 
     @Test
-    void aListOfSchedulesNeedsReadAndIsAudited() {
+    void aListOfSchedulesHasThoseWhoseTargetsTheClientMayReadOrWriteAndIsAudited() {
         SchedulesPart.Builder schedules = given(SchedulesPart.newBuilder());
         NodeStatusRequest request = NodeStatusRequest.newBuilder()
                 .setSchedules(SchedulesRequest.newBuilder().setTopic("open")).build();
-        schedules.getScheduleListingBuilder().addSchedulesBuilder().setTarget(SECRET);
+        for (String target : List.of("read", SECRET, "written", ""))
+            schedules.getScheduleListingBuilder().addSchedulesBuilder().setTarget(target);
 
-        assertThat(ask(request, DESCRIBE, ON_OPEN).node().getMissingRight())
-                .endsWith("may not Read topic open");
+        assertThat(ask(request, DESCRIBE).node().getMissingRight()).endsWith("may not Describe topic open");
         assertThat(handled).isEmpty();
-        assertThat(ask(request, GrantedRights.onTopic(AclOperation.READ, "open")).get(SchedulesPart.class))
-                .isEqualTo(schedules.build());
+        assertThat(ask(request, ON_OPEN, GrantedRights.onTopic(AclOperation.READ, "read"),
+                GrantedRights.onTopic(AclOperation.WRITE, "written"),
+                GrantedRights.onTopic(AclOperation.DESCRIBE, SECRET)).get(SchedulesPart.class)
+                .getScheduleListing().getSchedulesList()).map(ListedSchedule::getTarget)
+                .containsExactly("read", "written");
         assertThat(audited).singleElement().asString().endsWith("Lists the schedules of topic open");
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.broker.sim;
 
 import io.tidemark.common.wire.ScheduleHeaders;
+import io.tidemark.common.wire.ScheduleOrigin;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.partition.History;
 import io.tidemark.replication.record.LogRead;
@@ -25,7 +26,7 @@ final class ScheduleHistory {
      * A record of a schedule's topic or a target.
      *
      * @param dueMs what the value says; {@link #TOMBSTONE} without one
-     * @param sourceOffset that of the schedule, if the record was delivered
+     * @param sourceOffset that of the schedule, if the record is its delivery or its copy; otherwise its own
      * @param seenMs when it was first below a high watermark
      */
     record LoggedRecord(long offset, String key, long dueMs, long producerId, long sourceOffset,
@@ -68,7 +69,8 @@ final class ScheduleHistory {
         }
         long sourceOffset = Stream.of(record.headers())
                 .filter(each -> each.key().equals(ScheduleHeaders.OFFSET))
-                .mapToLong(each -> Long.parseLong(Utils.utf8(each.value()))).findAny().orElse(-1);
+                .mapToLong(each -> Long.parseLong(Utils.utf8(each.value()))).findAny()
+                .orElse(ScheduleOrigin.of(record.offset(), 0, List.of(record.headers())).offset());
         LoggedRecord logged = new LoggedRecord(record.offset(), Utils.utf8(record.key()),
                 record.hasValue() ? record.value().getLong(Integer.BYTES) : LoggedRecord.TOMBSTONE,
                 batch.producerId(),

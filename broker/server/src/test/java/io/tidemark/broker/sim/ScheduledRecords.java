@@ -1,5 +1,6 @@
 package io.tidemark.broker.sim;
 
+import io.tidemark.broker.access.Authorization;
 import io.tidemark.broker.coordinator.CoordinatorRuntime;
 import io.tidemark.broker.produce.BatchValidation.Invalid;
 import io.tidemark.broker.produce.BatchValidation.InvalidRecord;
@@ -8,8 +9,10 @@ import io.tidemark.broker.scheduler.HostedSchedulers;
 import io.tidemark.broker.scheduler.ScheduleAdmission;
 import io.tidemark.broker.scheduler.SchedulerContext;
 import io.tidemark.broker.scheduler.SchedulerContext.LaneResources;
+import io.tidemark.broker.scheduler.WriterRights;
 import io.tidemark.broker.sim.ScheduleHistory.LoggedRecord;
 import io.tidemark.common.budget.MemoryBudget;
+import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.port.Clock;
@@ -44,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * <li>no record appears in a target before it is due, not even an aborted one;
  * <li>none is committed twice, or for a schedule that was aborted;
  * <li>none is committed if a later record of its key was stored before the delivery, or acknowledged before it was due;
+ * <li>no copy of a refused schedule follows a later record of its key;
  * <li>the last schedule of each key is delivered in the end if it is due, and otherwise is still there.
  * </ul>
  */
@@ -101,6 +105,9 @@ public final class ScheduledRecords implements Workload {
         ClusterWorld in = incarnation.broker().world;
         MemoryBudget budget = MemoryBudget.unlimited();
         budgets.put(incarnation, budget);
+        NodeConfig config = in.configOf(incarnation.broker().id);
+        WriterRights writers = new WriterRights(Authorization.of(config, incarnation.images, in.scheduler.clock()),
+                incarnation.images, config.listeners());
         servers.put(incarnation, new TransactionServer(incarnation, io, () -> ++producerIds, markers,
                 (_, _) -> new OddValuesOnly(), peers -> {
                     HostedSchedulers schedulers = new HostedSchedulers(
@@ -108,7 +115,7 @@ public final class ScheduledRecords implements Workload {
                                     new JumpingClock(in.scheduler.clock(),
                                             in.scheduler.clock().monotonicMs() + COMPARED_AFTER_MS),
                                     in.random.fork("scheduler of " + incarnation), io,
-                                    budget, () -> {}, TRANSACTION_TIMEOUT_MS,
+                                    budget, () -> {}, TRANSACTION_TIMEOUT_MS, writers,
                                     new LaneResources(peers.get(), new AtomicInteger(2)),
                                     new LaneResources(peers.get(), new AtomicInteger(1))),
                             incarnation.replicas);
@@ -257,7 +264,7 @@ public final class ScheduledRecords implements Workload {
         for (String topic : List.of(TARGET, PICKY_TARGET))
             partitions(topic).forEach(each -> checkTarget(history(each), deliveries));
         for (SimulatedPartition each : partitions(SOURCE))
-            history(each).byKey().values().forEach(records -> checkKey(history(each), records, deliveries));
+            history(each).byKey().values().forEach(records -> checkKey(history(each), withoutCopies(records), deliveries));
         if (!deliveries.isEmpty())
             throw new AssertionError("delivered without a committed schedule: " + deliveries);
         in.runFor(1_000);
@@ -279,6 +286,22 @@ public final class ScheduledRecords implements Workload {
             if (!deliveries.add(each.key() + "@" + each.sourceOffset()))
                 throw new AssertionError("delivered twice: " + each);
         }
+    }
+
+    /** Returns the committed records of a key without the copies of refused schedules, and the claims that they undo. */
+    private List<LoggedRecord> withoutCopies(List<LoggedRecord> records) {
+        List<LoggedRecord> left = new ArrayList<>();
+        for (LoggedRecord each : records) {
+            if (each.sourceOffset() == each.offset()) {
+                left.add(each);
+                continue;
+            }
+            if (!clientIds.contains(left.getLast().producerId()))
+                left.removeLast();
+            if (left.getLast().offset() != each.sourceOffset())
+                throw new AssertionError(each + " overrides a later record among " + records);
+        }
+        return left;
     }
 
     /** Checks the committed records of a key, and removes its deliveries from the set. */

@@ -1,8 +1,10 @@
 package io.tidemark.broker.api.records;
 
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.records.ScheduleValidation.ScheduleVerdict;
 import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.BatchValidation.Invalid;
+import io.tidemark.broker.produce.BatchValidation.Valid;
 import io.tidemark.broker.produce.RecordChecks;
 import io.tidemark.broker.produce.SchemaValidation;
 import io.tidemark.common.config.SchemaRules;
@@ -12,6 +14,7 @@ import io.tidemark.replication.partition.Partition;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Validates the records of batches with their schemas, or as schedules, where the topic requires that. This may
@@ -22,8 +25,9 @@ final class ValidatedAppends {
     private static final CompletableFuture<Optional<Invalid>> NOT_REFUSED = CompletableFuture
             .completedFuture(Optional.empty());
 
-    /** What {@link #inspect} has found out about a batch. */
-    record BatchFindings(RecordChecks checks, CompletableFuture<Optional<Invalid>> refusal) {}
+    /** What {@link #inspect} has found out about a batch; the last two as in {@link ScheduleVerdict}. */
+    record BatchFindings(RecordChecks checks, CompletableFuture<Optional<Invalid>> refusal,
+            Function<ByteBuffer, BatchValidation> completion) {}
 
     private final SchemaValidation schemas;
     private final ScheduleValidation schedules;
@@ -58,11 +62,12 @@ final class ValidatedAppends {
         SchemaValidation.Inspection inspection = rules == null ? null
                 : schemas.begin(partition.id().topic(), rules);
         RecordChecks checks = RecordChecks.read(batch, partition.log().config(), clock.wallMs(), inspection);
-        CompletableFuture<Optional<Invalid>> refusal = NOT_REFUSED;
-        if (checks.havePassed())
-            refusal = inspection == null ? schedules.check(partition, batch, request)
-                    : inspection.finish(batch);
-        return new BatchFindings(checks, refusal);
+        if (!checks.havePassed())
+            return new BatchFindings(checks, NOT_REFUSED, Valid::new);
+        if (inspection != null)
+            return new BatchFindings(checks, inspection.finish(batch), Valid::new);
+        ScheduleVerdict verdict = schedules.check(partition, batch, request);
+        return new BatchFindings(checks, verdict.refusal(), verdict.completion());
     }
 
     /** Returns whether a partition's topic validates schemas, or has schedules. No topic does both. */
@@ -83,10 +88,18 @@ final class ValidatedAppends {
         }
         Invalid refusal = findings.refusal().resultNow().orElse(null);
         // A stored batch is acknowledged again, even if its schema has been deleted since.
-        if (refusal == null || leader.log().isDuplicate(batch))
-            return findings.checks().finish();
+        if (refusal != null)
+            return leader.log().isDuplicate(batch) ? findings.checks().finish() : refuse(write, findings, refusal);
+        BatchValidation checked = findings.checks().finish();
+        if (!(checked instanceof Valid(ByteBuffer valid)))
+            return checked;
+        BatchValidation completed = findings.completion().apply(valid);
+        return completed instanceof Invalid late ? refuse(write, findings, late) : completed;
+    }
+
+    private static BatchValidation refuse(ClientWrite write, BatchFindings findings, Invalid refusal) {
         if (refusal.error() == SchemaValidation.RETRY)
-            leader.recordRefused(batch);
+            write.partition().recordRefused(write.batch());
         return findings.checks().refused(refusal);
     }
 

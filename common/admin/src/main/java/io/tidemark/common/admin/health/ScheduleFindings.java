@@ -135,7 +135,7 @@ final class ScheduleFindings {
                         Wording.duration(longest.getOverdueMs())),
                 longest.getReason(),
                 (hasTarget
-                        ? "Held schedules are delivered once their target accepts them. To give them up, find"
+                        ? "Held schedules are delivered once their target accepts them and their writer may write to it. To give them up, find"
                         : "Find")
                         + " them with 'tidemark schedules list %s', and use 'tidemark schedules cancel'."
                                 .formatted(longest.getSource()));

@@ -2,6 +2,7 @@ package io.tidemark.common.admin.schedules;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.wire.ScheduleHeaders;
+import io.tidemark.common.wire.ScheduleOrigin;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,8 +48,7 @@ final class RepeatedSchedules {
         Producer<byte[], byte[]> get() throws CommandException;
     }
 
-    /** @param second its timestamp, as a delivery states it */
-    private record DueSchedule(int partition, long offset, long second, long dueMs, String target) {}
+    private record DueSchedule(int partition, ScheduleOrigin origin, long dueMs, String target) {}
 
     private final String topic;
     private final RangeReader committed;
@@ -119,8 +119,8 @@ final class RepeatedSchedules {
         if (record.value() == null || target.isEmpty())
             return Optional.empty();
         try {
-            return Optional.of(new DueSchedule(record.partition(), record.offset(),
-                    record.timestamp() / 1_000,
+            return Optional.of(new DueSchedule(record.partition(),
+                    ScheduleOrigin.of(record.offset(), record.timestamp(), record.headers()),
                     epoch.isEmpty()
                             ? record.timestamp() + Long.parseLong(text(record, ScheduleHeaders.DELAY_MS))
                             : (long) (Double.parseDouble(epoch) * 1_000),
@@ -156,8 +156,8 @@ final class RepeatedSchedules {
     private boolean isDelivery(ConsumerRecord<byte[], byte[]> record, @Nullable DueSchedule schedule) {
         return schedule != null && record.topic().equals(schedule.target())
                 && text(record, ScheduleHeaders.TOPIC).equals(topic)
-                && text(record, ScheduleHeaders.OFFSET).equals(Long.toString(schedule.offset()))
-                && text(record, ScheduleHeaders.TIMESTAMP).equals(Long.toString(schedule.second()));
+                && text(record, ScheduleHeaders.OFFSET).equals(Long.toString(schedule.origin().offset()))
+                && text(record, ScheduleHeaders.TIMESTAMP).equals(Long.toString(schedule.origin().second()));
     }
 
     /** As a leader does with its claims, it commits them only if the log shows that they delete no newer schedule. */

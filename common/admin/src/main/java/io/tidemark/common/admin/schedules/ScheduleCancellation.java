@@ -6,7 +6,9 @@ import io.tidemark.common.port.Clock;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -18,6 +20,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -33,11 +36,14 @@ record ScheduleCancellation(ClusterClient cluster, Clock clock, TopicPartition p
                 new ListOffsetsOptions(IsolationLevel.READ_COMMITTED)).partitionResult(partition)).offset();
     }
 
-    /** @param fromOffset below which no tombstone can belong to a delivery of the schedule */
-    CancelOutcome run(long fromOffset) throws CommandException {
+    /**
+     * @param fromOffset below which no tombstone can belong to a delivery of the schedule
+     * @param isNotDueYet decides in place of the log for a user who may not read it
+     */
+    CancelOutcome run(long fromOffset, BooleanSupplier isNotDueYet) throws CommandException {
         long ownOffset = writeTombstone();
-        return ownOffset <= fromOffset || hasNoTombstone(fromOffset, ownOffset) ? CancelOutcome.CANCELLED
-                : CancelOutcome.UNCERTAIN;
+        return ownOffset <= fromOffset || hasNoTombstone(fromOffset, ownOffset).orElseGet(isNotDueYet::getAsBoolean)
+                ? CancelOutcome.CANCELLED : CancelOutcome.UNCERTAIN;
     }
 
     /** A repeated tombstone does no harm. An idempotent producer would hide the right that a user lacks. */
@@ -55,22 +61,25 @@ record ScheduleCancellation(ClusterClient cluster, Clock clock, TopicPartition p
                         "The cancellation was not acknowledged, but may have been written: "
                                 + cause.getMessage(),
                         cause);
+            if (e.getCause() instanceof TopicAuthorizationException cause)
+                throw new CommandException("Cancelling a schedule needs Write on " + partition.topic()
+                        + " and on the schedule's target", cause);
             throw cluster.failure(Objects.requireNonNullElse(e.getCause(), e));
         } catch (InterruptedException e) {
             throw CommandException.interrupted(e);
         }
     }
 
-    /** Returns false also if the range cannot be read. */
-    private boolean hasNoTombstone(long fromOffset, long endOffset) {
+    /** Returns nothing if the range cannot be read. */
+    private Optional<Boolean> hasNoTombstone(long fromOffset, long endOffset) {
         try (Consumer<byte[], byte[]> consumer = cluster
                 .consumer(RangeReader.settings(IsolationLevel.READ_UNCOMMITTED, "none"), Map.of())) {
-            return new RangeReader(consumer, clock, READ_PATIENCE_MS).allMatch(Map.of(partition, fromOffset),
+            return Optional.of(new RangeReader(consumer, clock, READ_PATIENCE_MS).allMatch(Map.of(partition, fromOffset),
                     Map.of(partition, endOffset),
                     each -> each.value() != null || each.key() == null
-                            || !id.equals(ByteBuffer.wrap(each.key())));
+                            || !id.equals(ByteBuffer.wrap(each.key()))));
         } catch (CommandException | KafkaException unreadable) {
-            return false;
+            return Optional.empty();
         }
     }
 }

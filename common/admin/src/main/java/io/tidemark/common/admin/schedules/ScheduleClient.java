@@ -33,7 +33,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Asks the leaders of one topic for its pending schedules, which needs the right to read it. */
+/** Asks the leaders of one topic for its pending schedules. They list those whose targets the user may read or write. */
 public final class ScheduleClient {
     /** The most schedules that a leader lists. */
     public static final int MAX_LISTED = 1_000;
@@ -56,7 +56,7 @@ public final class ScheduleClient {
     /** Fails if the topic does not exist, or is known to have no schedules. */
     public static ScheduleClient open(ClusterClient cluster, String topic, Clock clock)
             throws CommandException {
-        TopicDescription description = cluster.topic(topic, AclOperation.READ);
+        TopicDescription description = cluster.topic(topic);
         ScheduleTopics.refuseOrdinary(topic, ResourceSettings.ofTopicIfPermitted(cluster, topic));
         return new ScheduleClient(cluster, clock, description);
     }
@@ -80,22 +80,33 @@ public final class ScheduleClient {
         return found.earliest().stream().findFirst();
     }
 
-    /** Cancels the schedule with an id if it is pending, which also needs the right to write to the topic. */
+    /** Cancels the schedule with an id if it is pending, which also needs the right to write to the topic and the target. */
     public CancelOutcome cancel(byte[] id) throws CommandException {
         ScheduleCancellation cancellation = new ScheduleCancellation(cluster, clock, partitionOf(id),
                 ByteBuffer.wrap(id));
         long stableOffset = cancellation.lastStableOffset();
         ScheduleLine pending = find(id).orElse(null);
-        return pending == null ? CancelOutcome.NOT_PENDING
-                : cancellation.run(Math.max(stableOffset, pending.offset()));
+        if (pending == null)
+            return CancelOutcome.NOT_PENDING;
+        return cancellation.run(Math.max(stableOffset, pending.offset()), () -> isBefore(pending.dueMs(), id));
+    }
+
+    /** Returns whether a time is known to lie ahead, by the clock of the leader that has an id. */
+    private boolean isBefore(long dueMs, byte[] id) {
+        try {
+            return withId(id).schedulers().stream().anyMatch(each -> each.getNowMs() > 0 && each.getNowMs() < dueMs);
+        } catch (CommandException unknown) {
+            return false;
+        }
     }
 
     /**
-     * Lifts the pause, which also needs the rights to alter the topic's configs and to read the targets.
+     * Lifts the pause, which also needs the rights to alter the topic's configs, and to read it and the targets.
      *
      * @return how many of the pending schedules their targets already had
      */
     public long resume(boolean isDryRun, TargetCheck targetCheck) throws CommandException {
+        cluster.topic(topic.name(), AclOperation.READ);
         ScheduleOverview overview = earliest(0);
         if (!overview.unanswered().isEmpty())
             throw new CommandException("Nothing was resumed. " + overview.warnings().getFirst());
@@ -116,7 +127,7 @@ public final class ScheduleClient {
         long deadlineMs = clock.monotonicMs() + PATIENCE_MS;
         while (!overview.unanswered().isEmpty() && clock.monotonicMs() < deadlineMs) {
             PollingPause.ofMillis(RETRY_PAUSE_MS);
-            topic = cluster.topic(topic.name(), AclOperation.READ);
+            topic = cluster.topic(topic.name());
             List<Integer> again = List.copyOf(overview.unanswered().keySet());
             overview.unanswered().clear();
             askEach(again, request, overview);

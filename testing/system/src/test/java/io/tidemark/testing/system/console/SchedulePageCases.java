@@ -36,6 +36,7 @@ class SchedulePageCases extends PageCases {
 
         cluster.addUser("rita");
         cluster.grant("rita", AclOperation.READ, ResourceType.TOPIC, "reminders");
+        cluster.grant("rita", AclOperation.READ, ResourceType.TOPIC, "reminded");
         Href tab = Href.to("topic-schedules").with("name", "reminders");
         assertThat(browser.logIn("rita").open(tab).reloadUntil(HOSTILE, "invoice-17").text())
                 .doesNotContain("Cancel");

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -104,6 +105,50 @@ class ScheduleRefusalsIT {
         assertThatThrownBy(() -> user.schedule(0, "no schema id"))
                 .hasCauseInstanceOf(InvalidRecordException.class).hasMessageContaining("schema");
         user.assertDelivered(0);
+    }
+
+    @Test
+    @Order(2)
+    void aTargetThatRefusesRepeatsNothingForTheConsumersOfAnother() throws Exception {
+        SchedulingUser user = SchedulingUser.create(node, "reminders");
+        SchedulingUser picky = new SchedulingUser(node, user.schedules(), "reports");
+        picky.createTarget(Map.of());
+        String[] ids = IntStream.range(0, 30).mapToObj(each -> "id-" + each).toArray(String[]::new);
+        pause(user);
+        user.schedule(0, ids);
+        picky.schedule(0, "report");
+        user.run(0, "configs set --topic reports confluent.value.schema.validation=true");
+
+        user.run(0, "configs set --topic " + user.schedules() + " scheduler.pause=false");
+
+        user.await("schedules list " + user.schedules(), "1 pending schedule", "1 of them held");
+        assertThat(user.read(ids.length, "read_uncommitted")).map(ConsumerRecord::value)
+                .containsExactlyInAnyOrder(ids);
+        user.run(0, "schedules cancel " + user.schedules() + " report");
+        picky.assertDelivered(0);
+    }
+
+    @Test
+    @Order(2)
+    void aScheduleIsHeldWhileItsWriterMayNotWriteToTheTarget() throws Exception {
+        SchedulingUser user = SchedulingUser.create(node, "revoked");
+        pause(user);
+        user.schedule(0, "id");
+        user.run(0, "acls add --user ANONYMOUS --operation Read --topic revoked");
+        user.await("acls list", "revoked");
+
+        user.run(0, "configs set --topic " + user.schedules() + " scheduler.pause=false");
+
+        user.await("schedules list " + user.schedules(), "User:ANONYMOUS, may no longer write");
+        assertThat(user.run(1, "schedules cancel " + user.schedules() + " id")).contains("the schedule's target");
+        user.run(0, "acls add --user ANONYMOUS --operation Write --topic revoked");
+        user.assertDelivered(0, "id");
+        assertThat(user.delivered(1).getFirst().headers().headers("scheduler-topic")).hasSize(1);
+    }
+
+    private static void pause(SchedulingUser user) throws Exception {
+        user.run(0, "configs set --topic " + user.schedules() + " scheduler.pause=true");
+        user.awaitPaused();
     }
 
     @Test

@@ -114,11 +114,16 @@ record SchedulingUser(ServerCluster cluster, String schedules, String target) {
 
     /** Returns the committed records of the target, once there are at least so many and its end is reached. */
     List<ConsumerRecord<String, String>> delivered(int atLeast) {
+        return read(atLeast, "read_committed");
+    }
+
+    /** As {@link #delivered}, for a consumer with an isolation level. */
+    List<ConsumerRecord<String, String>> read(int atLeast, String isolation) {
         TopicPartition partition = new TopicPartition(target, 0);
         List<ConsumerRecord<String, String>> records = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
                 Map.of("bootstrap.servers", cluster.bootstrapServers(),
-                        "isolation.level", "read_committed", "auto.offset.reset", "earliest",
+                        "isolation.level", isolation, "auto.offset.reset", "earliest",
                         "fetch.max.wait.ms", 20),
                 new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(List.of(partition));

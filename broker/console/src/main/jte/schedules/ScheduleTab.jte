@@ -33,7 +33,7 @@
       </div>
       @if(!view.isSearch() && overview.pending() > overview.earliest().size())<p class="muted">These are the earliest ${overview.earliest().size()}.</p>@endif
     @elseif(overview.unanswered().isEmpty())
-      <p class="muted">${view.isSearch() ? "No pending schedule has this id." : "No schedule is pending."}</p>
+      <p class="muted">${view.isSearch() ? "No pending schedule has this id." : overview.pending() > 0 ? "None of them is for a topic that you may read or write." : "No schedule is pending."}</p>
     @endif
   `)
 </div>

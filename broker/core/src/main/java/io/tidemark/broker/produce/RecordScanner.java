@@ -36,7 +36,8 @@ final class RecordScanner {
     /** The length of the name of the header that makes a record a schedule. A constant, for the fast path. */
     static final int SCHEDULE_TARGET_BYTES = 22;
 
-    private static final byte[] SCHEDULE_TARGET = ScheduleHeaders.TARGET_TOPIC.getBytes(StandardCharsets.UTF_8);
+    private static final byte[] SCHEDULE_TARGET = ScheduleHeaders.TARGET_TOPIC
+            .getBytes(StandardCharsets.UTF_8);
     private static final int MAX_INT_BITS = 35;
     private static final int MAX_LONG_BITS = 70;
     private static final int NULL_LENGTH = -1;

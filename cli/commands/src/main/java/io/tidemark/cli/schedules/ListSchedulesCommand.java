@@ -96,7 +96,7 @@ final class ListSchedulesCommand extends ConnectingCommand {
                     + " in " + overview.topic()
                     + (overview.held() == 0 ? ""
                             : ", " + ConsoleText.number(overview.held()) + " of them held")
-                    + (overview.pending() > limit && limit < ScheduleClient.MAX_LISTED
+                    + (overview.pending() > limit && overview.earliest().size() == limit && limit < ScheduleClient.MAX_LISTED
                             ? "; --limit shows more" : ""));
     }
 }

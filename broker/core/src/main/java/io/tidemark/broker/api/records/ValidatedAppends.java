@@ -89,7 +89,8 @@ final class ValidatedAppends {
         Invalid refusal = findings.refusal().resultNow().orElse(null);
         // A stored batch is acknowledged again, even if its schema has been deleted since.
         if (refusal != null)
-            return leader.log().isDuplicate(batch) ? findings.checks().finish() : refuse(write, findings, refusal);
+            return leader.log().isDuplicate(batch) ? findings.checks().finish()
+                    : refuse(write, findings, refusal);
         BatchValidation checked = findings.checks().finish();
         if (!(checked instanceof Valid(ByteBuffer valid)))
             return checked;

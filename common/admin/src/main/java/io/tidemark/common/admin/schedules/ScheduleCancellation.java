@@ -42,8 +42,9 @@ record ScheduleCancellation(ClusterClient cluster, Clock clock, TopicPartition p
      */
     CancelOutcome run(long fromOffset, BooleanSupplier isNotDueYet) throws CommandException {
         long ownOffset = writeTombstone();
-        return ownOffset <= fromOffset || hasNoTombstone(fromOffset, ownOffset).orElseGet(isNotDueYet::getAsBoolean)
-                ? CancelOutcome.CANCELLED : CancelOutcome.UNCERTAIN;
+        return ownOffset <= fromOffset
+                || hasNoTombstone(fromOffset, ownOffset).orElseGet(isNotDueYet::getAsBoolean)
+                        ? CancelOutcome.CANCELLED : CancelOutcome.UNCERTAIN;
     }
 
     /** A repeated tombstone does no harm. An idempotent producer would hide the right that a user lacks. */
@@ -74,10 +75,11 @@ record ScheduleCancellation(ClusterClient cluster, Clock clock, TopicPartition p
     private Optional<Boolean> hasNoTombstone(long fromOffset, long endOffset) {
         try (Consumer<byte[], byte[]> consumer = cluster
                 .consumer(RangeReader.settings(IsolationLevel.READ_UNCOMMITTED, "none"), Map.of())) {
-            return Optional.of(new RangeReader(consumer, clock, READ_PATIENCE_MS).allMatch(Map.of(partition, fromOffset),
-                    Map.of(partition, endOffset),
-                    each -> each.value() != null || each.key() == null
-                            || !id.equals(ByteBuffer.wrap(each.key()))));
+            return Optional.of(
+                    new RangeReader(consumer, clock, READ_PATIENCE_MS).allMatch(Map.of(partition, fromOffset),
+                            Map.of(partition, endOffset),
+                            each -> each.value() != null || each.key() == null
+                                    || !id.equals(ByteBuffer.wrap(each.key()))));
         } catch (CommandException | KafkaException unreadable) {
             return Optional.empty();
         }

@@ -88,13 +88,15 @@ public final class ScheduleClient {
         ScheduleLine pending = find(id).orElse(null);
         if (pending == null)
             return CancelOutcome.NOT_PENDING;
-        return cancellation.run(Math.max(stableOffset, pending.offset()), () -> isBefore(pending.dueMs(), id));
+        return cancellation.run(Math.max(stableOffset, pending.offset()),
+                () -> isBefore(pending.dueMs(), id));
     }
 
     /** Returns whether a time is known to lie ahead, by the clock of the leader that has an id. */
     private boolean isBefore(long dueMs, byte[] id) {
         try {
-            return withId(id).schedulers().stream().anyMatch(each -> each.getNowMs() > 0 && each.getNowMs() < dueMs);
+            return withId(id).schedulers().stream()
+                    .anyMatch(each -> each.getNowMs() > 0 && each.getNowMs() < dueMs);
         } catch (CommandException unknown) {
             return false;
         }

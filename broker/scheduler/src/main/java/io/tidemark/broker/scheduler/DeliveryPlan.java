@@ -26,7 +26,8 @@ final class DeliveryPlan {
     static final int MAX_TARGETS = 100;
 
     /** @param claim the tombstone that ends the schedule */
-    record PlannedRecord(PendingSchedule schedule, Schedule content, SimpleRecord claim, SimpleRecord delivery) {}
+    record PlannedRecord(PendingSchedule schedule, Schedule content, SimpleRecord claim,
+            SimpleRecord delivery) {}
 
     private final TopicIdPartition source;
     private final ScheduleIndex index;

@@ -85,7 +85,8 @@ final class DeliveryRound {
     }
 
     void begin() {
-        new ScheduleLookup<>(parts.log(), schedules, MAX_BYTES, record -> record, this::checkWriters).readNext();
+        new ScheduleLookup<>(parts.log(), schedules, MAX_BYTES, record -> record, this::checkWriters)
+                .readNext();
     }
 
     /** Returns whether a target may have got its records. */
@@ -106,7 +107,8 @@ final class DeliveryRound {
 
     private void claim(Map<Long, LookupResult<ScheduleRecord>> records, Map<TargetUse, String> revoked) {
         DeliveryPlan plan = new DeliveryPlan(parts.id(), parts.index(), parts.held(),
-                new TargetTopics(parts.context().images()), revoked, parts.context().clock().agreedMs(), isRetry);
+                new TargetTopics(parts.context().images()), revoked, parts.context().clock().agreedMs(),
+                isRetry);
         plan.addAll(schedules, records);
         List<SimpleRecord> claims = planned(plan).map(PlannedRecord::claim).toList();
         if (claims.isEmpty()) {

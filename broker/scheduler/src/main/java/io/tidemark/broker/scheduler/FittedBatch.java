@@ -15,7 +15,8 @@ final class FittedBatch {
     private FittedBatch() {}
 
     /** Builds a batch, with another codec if it is too large. The log refuses one that fits with none. */
-    static ByteBuffer build(Function<Compression, MemoryRecords> builder, Compression preferred, int maxBytes) {
+    static ByteBuffer build(Function<Compression, MemoryRecords> builder, Compression preferred,
+            int maxBytes) {
         MemoryRecords batch = builder.apply(preferred);
         for (Compression each : FALLBACKS) {
             if (batch.sizeInBytes() > maxBytes && each.type() != preferred.type())

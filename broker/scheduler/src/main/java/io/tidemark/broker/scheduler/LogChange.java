@@ -51,7 +51,8 @@ sealed interface LogChange {
         try {
             Schedule schedule = Schedule.of(record);
             // All schedules of a target share one copy of its name.
-            return new KeyWritten(id, record.offset(), schedule.dueMs(), schedule.topic().intern(), producerId);
+            return new KeyWritten(id, record.offset(), schedule.dueMs(), schedule.topic().intern(),
+                    producerId);
         } catch (Schedule.MalformedSchedule e) {
             return new KeyWritten(id, record.offset(), 0, null, producerId);
         }

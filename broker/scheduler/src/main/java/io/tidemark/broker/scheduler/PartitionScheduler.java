@@ -144,7 +144,8 @@ final class PartitionScheduler {
                 .setPending(parts.index().size())
                 .setHeld(parts.held().all().stream().mapToLong(HeldTarget::size).sum())
                 .setOverdueMs(hasLoaded && firstDueMs < nowMs ? nowMs - firstDueMs : 0).setLoading(!hasLoaded)
-                .setNowMs(isTimeKnown() ? nowMs : 0).setPaused(isPaused()).setUnreadable(parts.replay().problem() != null)
+                .setNowMs(isTimeKnown() ? nowMs : 0).setPaused(isPaused())
+                .setUnreadable(parts.replay().problem() != null)
                 .setProblem(
                         Stream.of(parts.replay().problem(), obstacle(), first.problem(), retries.problem())
                                 .filter(Objects::nonNull).findFirst().orElse(""))

@@ -53,7 +53,8 @@ final class Reinstatement {
 
     void begin() {
         List<PlannedRecord> pending = refused.stream().filter(each -> each.schedule().isPending()).toList();
-        if (parts.appendsAtOnce() && pending.stream().map(each -> each.schedule().id()).allMatch(this::isSettled))
+        if (parts.appendsAtOnce()
+                && pending.stream().map(each -> each.schedule().id()).allMatch(this::isSettled))
             append(pending);
         else if (parts.isLeading() && parts.context().clock().monotonicMs() < deadlineMs)
             parts.shard().schedule(POLL_MS, this::begin);
@@ -67,9 +68,11 @@ final class Reinstatement {
 
     private void append(List<PlannedRecord> pending) {
         Partition leader = parts.replica();
-        FanOut.<ByteBuffer, ProduceResult>run(batches(pending, leader.log().config().acceptance().maxMessageBytes()),
-                (batch, done) -> leader.append(new ProduceRequest(batch, AppendOrigin.CLIENT, ProduceRequest.ALL,
-                        timeoutMs, parts.leaderEpoch(), done::accept)),
+        FanOut.<ByteBuffer, ProduceResult>run(
+                batches(pending, leader.log().config().acceptance().maxMessageBytes()),
+                (batch, done) -> leader
+                        .append(new ProduceRequest(batch, AppendOrigin.CLIENT, ProduceRequest.ALL,
+                                timeoutMs, parts.leaderEpoch(), done::accept)),
                 results -> {
                     if (results.stream().allMatch(each -> each.error() == Errors.NONE))
                         awaitReplay(pending, results.isEmpty() ? 0 : results.getLast().lastOffset() + 1);
@@ -100,7 +103,8 @@ final class Reinstatement {
                 .accept(isInTime ? Optional.of(waitingCopies(originals, endOffset)) : Optional.empty()));
     }
 
-    private Map<PendingSchedule, PendingSchedule> waitingCopies(List<PlannedRecord> originals, long endOffset) {
+    private Map<PendingSchedule, PendingSchedule> waitingCopies(List<PlannedRecord> originals,
+            long endOffset) {
         Map<PendingSchedule, PendingSchedule> copies = new HashMap<>();
         for (PlannedRecord each : originals) {
             PendingSchedule copy = parts.index().get(each.schedule().id());

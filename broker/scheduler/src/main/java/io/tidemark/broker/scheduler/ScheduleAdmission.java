@@ -85,7 +85,8 @@ public final class ScheduleAdmission implements ScheduleValidation {
                 .thenCompose(former -> findRights(counts.keySet(), former, request));
         WriterIdentity writer = counts.isEmpty() ? null
                 : context.writers().identify(request.connection().identity());
-        return new ScheduleVerdict(rights.thenCompose(found -> checkTargets(leader, batch, counts.keySet(), found)),
+        return new ScheduleVerdict(
+                rights.thenCompose(found -> checkTargets(leader, batch, counts.keySet(), found)),
                 valid -> new ScheduleAppend(leader, schedulerOf(leader),
                         context.writers().hasAuthorizer() ? rights.resultNow().orElseThrow() : null, writer)
                         .complete(valid));
@@ -99,7 +100,8 @@ public final class ScheduleAdmission implements ScheduleValidation {
     private boolean hasOwnClaims(Partition leader, ByteBuffer bytes, ApiRequest<?> request) {
         PartitionScheduler scheduler = schedulerOf(leader);
         return scheduler != null
-                && scheduler.hasWritten(transactionalId(request), new RecordBatch().wrap(bytes, bytes.position()));
+                && scheduler.hasWritten(transactionalId(request),
+                        new RecordBatch().wrap(bytes, bytes.position()));
     }
 
     /** Returns whether the partition is a copy, which has no scheduler and refuses every write. */
@@ -165,7 +167,8 @@ public final class ScheduleAdmission implements ScheduleValidation {
     }
 
     /** Passes none if the leader is still loading in the end, for which {@link ScheduleAppend} refuses the batch. */
-    private void findFormerTargets(Partition leader, ScheduleBatch batch, int waitMs, Consumer<Set<String>> done) {
+    private void findFormerTargets(Partition leader, ScheduleBatch batch, int waitMs,
+            Consumer<Set<String>> done) {
         PartitionScheduler scheduler = schedulerOf(leader);
         if (!context.writers().hasAuthorizer() || isReadOnly(leader) || !leader.isLeader() || waitMs <= 0)
             done.accept(Set.of());
@@ -177,14 +180,16 @@ public final class ScheduleAdmission implements ScheduleValidation {
     }
 
     /** Returns for each target whether the producer may write to it; nothing if the authorizer has failed. */
-    private CompletableFuture<Optional<Map<String, Boolean>>> findRights(Set<String> targets, Set<String> former,
+    private CompletableFuture<Optional<Map<String, Boolean>>> findRights(Set<String> targets,
+            Set<String> former,
             ApiRequest<?> request) {
         List<String> all = Stream.concat(targets.stream(), former.stream()).distinct().toList();
         if (all.isEmpty())
             return CompletableFuture.completedFuture(Optional.of(Map.of()));
         CompletableFuture<Optional<Map<String, Boolean>>> result = new CompletableFuture<>();
         writable.resolve(request, all::stream, rights -> result.complete(
-                rights.map(isWritable -> all.stream().collect(Collectors.toMap(each -> each, isWritable::test)))));
+                rights.map(isWritable -> all.stream()
+                        .collect(Collectors.toMap(each -> each, isWritable::test)))));
         return result;
     }
 

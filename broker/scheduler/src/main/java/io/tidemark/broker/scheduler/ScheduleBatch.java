@@ -58,12 +58,14 @@ record ScheduleBatch(TopicIdPartition partition, ByteBuffer bytes) {
         RecordBatch batch = new RecordBatch().wrap(bytes, bytes.position());
         String note = writer.toNote();
         long noteBytes = Utils.utf8Length(note);
-        if (noteBytes > ScheduleRecord.MAX_NOTE_BYTES || noteBytes * batch.recordCount() > ScheduleRecord.MAX_BYTES)
+        if (noteBytes > ScheduleRecord.MAX_NOTE_BYTES
+                || noteBytes * batch.recordCount() > ScheduleRecord.MAX_BYTES)
             return new Invalid(Errors.MESSAGE_TOO_LARGE,
                     "The batch has no room for the name of its writer in each schedule.");
         if (batch.hasProducerId() ? batch.producerEpoch() < 0 || batch.baseSequence() < 0
                 : batch.isTransactional())
-            return new Invalid(Errors.INVALID_RECORD, "The batch lacks its producer's id, epoch or sequence number.");
+            return new Invalid(Errors.INVALID_RECORD,
+                    "The batch lacks its producer's id, epoch or sequence number.");
         return new Valid(FittedBatch.build(codec -> rebuilt(batch, codec, note),
                 Compression.of(CompressionType.forId(batch.codec())).build(), maxBytes));
     }
@@ -74,7 +76,8 @@ record ScheduleBatch(TopicIdPartition partition, ByteBuffer bytes) {
                 Math.max(RecordBatch.NO_PRODUCER_ID, batch.producerId()), batch.producerEpoch(),
                 batch.baseSequence(), batch.isTransactional(), batch.leaderEpoch());
         forEach(record -> builder.append(record.with(
-                record.isTombstone() ? record.headers() : ScheduleNote.WRITER.setIn(record.headers(), note))));
+                record.isTombstone() ? record.headers()
+                        : ScheduleNote.WRITER.setIn(record.headers(), note))));
         return builder.build();
     }
 

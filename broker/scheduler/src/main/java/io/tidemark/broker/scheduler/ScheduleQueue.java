@@ -100,7 +100,8 @@ final class ScheduleQueue {
     }
 
     /** Returns the earliest wanted schedules of some queues. It searches all of them if one of the earliest is not wanted. */
-    static List<PendingSchedule> earliest(List<ScheduleQueue> queues, int limit, Predicate<PendingSchedule> isWanted) {
+    static List<PendingSchedule> earliest(List<ScheduleQueue> queues, int limit,
+            Predicate<PendingSchedule> isWanted) {
         List<PendingSchedule> first = earliest(queues.stream(), limit);
         if (first.stream().allMatch(isWanted))
             return first;

@@ -78,7 +78,8 @@ final class ScheduleStatuses {
     /** A record without a target, which is malformed, is shown to those who could read it anyway. */
     private static boolean maySee(Predicate<AccessRight> has, String source, String target) {
         return target.isEmpty() ? has.test(onTopic(AclOperation.READ, source))
-                : has.test(onTopic(AclOperation.WRITE, target)) || has.test(onTopic(AclOperation.READ, target));
+                : has.test(onTopic(AclOperation.WRITE, target))
+                        || has.test(onTopic(AclOperation.READ, target));
     }
 
     private static SchedulesPart withoutHiddenTargets(VisibleStatus visible, SchedulesPart part) {
@@ -94,7 +95,8 @@ final class ScheduleStatuses {
     /** Selects a client's schedules on the shard, so that those of others do not use up its limit. */
     private Predicate<PendingSchedule> visibleTo(ClientConnection client, String source) {
         Map<String, Boolean> byTarget = new HashMap<>();
-        Predicate<AccessRight> has = right -> authorization.isAllowed(client.principal(), client.remoteAddress(),
+        Predicate<AccessRight> has = right -> authorization.isAllowed(client.principal(),
+                client.remoteAddress(),
                 right);
         return each -> byTarget.computeIfAbsent(Objects.requireNonNullElse(each.target, ""),
                 target -> maySee(has, source, target));

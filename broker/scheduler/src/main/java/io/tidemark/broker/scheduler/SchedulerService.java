@@ -36,7 +36,8 @@ public final class SchedulerService implements BrokerService {
                         broker.io(), broker.budgets().of(StateKind.SCHEDULES),
                         () -> broker.topics().createMissing(Topic.TRANSACTION_STATE_TOPIC_NAME, null),
                         timeoutMs,
-                        new WriterRights(broker.authorization(), broker.images(), broker.config().listeners()),
+                        new WriterRights(broker.authorization(), broker.images(),
+                                broker.config().listeners()),
                         new LaneResources(broker.peers().get(), new AtomicInteger(rounds)),
                         new LaneResources(broker.peers().get(), new AtomicInteger(rounds / 2))),
                 broker.replicas());

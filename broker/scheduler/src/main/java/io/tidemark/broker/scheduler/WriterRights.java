@@ -48,13 +48,15 @@ public record WriterRights(Authorization authorization, Supplier<ClusterImage> i
         boolean isScramUser = hasCredential(principal);
         return !isScramUser && !hasAuthorizer() ? null
                 : new WriterIdentity(AccessSettings.plain(principal), client.remoteAddress(),
-                        client.loginListenerName(), isScramUser, principal.getClass() != KafkaPrincipal.class);
+                        client.loginListenerName(), isScramUser,
+                        principal.getClass() != KafkaPrincipal.class);
     }
 
     private boolean hasCredential(KafkaPrincipal principal) {
         return !principal.getName().isEmpty()
                 && Stream.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512).anyMatch(
-                        each -> images.get().access().credential(new ScramKey(principal.getName(), each)) != null);
+                        each -> images.get().access()
+                                .credential(new ScramKey(principal.getName(), each)) != null);
     }
 
     /**
@@ -88,7 +90,8 @@ public record WriterRights(Authorization authorization, Supplier<ClusterImage> i
                     plugin.context(new RequestHeader(ApiKeys.PRODUCE, ApiKeys.PRODUCE.latestVersion(), "", 0),
                             listenerOf(writer), writer.principal(), writer.host()),
                     denied, result -> done.accept(result.orElseGet(
-                            () -> because(uses.stream(), "cannot be checked, since the authorizer has failed."))));
+                            () -> because(uses.stream(),
+                                    "cannot be checked, since the authorizer has failed."))));
     }
 
     /** The writer may have used a listener of another broker or cluster. */

@@ -65,7 +65,8 @@ class DeliveryPlanTest {
                 writer == null ? headers : ScheduleNote.WRITER.setIn(headers, writer.toNote()), valueBytes,
                 false);
         records.put(offset, new FoundRecord<>(offset, record, valueBytes));
-        index.apply(new KeyWritten(ScheduleId.of(record.key()), offset, 0, "orders", LogChange.NO_TRANSACTION));
+        index.apply(
+                new KeyWritten(ScheduleId.of(record.key()), offset, 0, "orders", LogChange.NO_TRANSACTION));
     }
 
     @Test
@@ -74,7 +75,8 @@ class DeliveryPlanTest {
         schedule("revoked", 1, ann);
         schedule("permitted", 1, Schedules.writer("bob", false));
         schedule("without a writer", 1);
-        DeliveryPlan plan = new DeliveryPlan(timers, index, held, new TargetTopics(contexts.getFirst().images()),
+        DeliveryPlan plan = new DeliveryPlan(timers, index, held,
+                new TargetTopics(contexts.getFirst().images()),
                 Map.of(new TargetUse(ann, "orders"), "revoked"), 0, false);
 
         plan.addAll(index.take(index.waiting(), 0, 3, Set.of()), records);

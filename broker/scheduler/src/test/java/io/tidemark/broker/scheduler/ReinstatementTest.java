@@ -45,14 +45,18 @@ class ReinstatementTest {
         broker.topic("orders", 1);
         write(to("orders", "id"));
         PendingSchedule taken = resultOf(onShard((parts, done) -> parts.replay().whenReplayed(1, () -> done
-                .accept(parts.index().take(parts.index().waiting(), Long.MAX_VALUE - 1, 1, Set.of()).getFirst()))));
+                .accept(parts.index().take(parts.index().waiting(), Long.MAX_VALUE - 1, 1, Set.of())
+                        .getFirst()))));
         broker.sendAndReceive(ApiKeys.PRODUCE, TestRequests.BY_ID_VERSION, TestRequests
                 .produce(-1, TestRequests.to("timers", timers.topicId(), TestRequests.part(0, MemoryRecords
-                        .withTransactionalRecords(Compression.NONE, CLAIMANT, (short) 0, 0, tombstone("id", "")))))
+                        .withTransactionalRecords(Compression.NONE, CLAIMANT, (short) 0, 0,
+                                tombstone("id", "")))))
                 .setTransactionalId("claims"));
-        assertThat(resultOf(this.<Boolean>onShard((parts, done) -> parts.replay().whenReplayed(2, 20_000, done))))
+        assertThat(resultOf(
+                this.<Boolean>onShard((parts, done) -> parts.replay().whenReplayed(2, 20_000, done))))
                 .isTrue();
-        Schedule content = Schedule.of(Schedules.stored("scheduler-epoch=99999999999 scheduler-target-topic=orders"));
+        Schedule content = Schedule
+                .of(Schedules.stored("scheduler-epoch=99999999999 scheduler-target-topic=orders"));
         refused = new PlannedRecord(taken, content, content.toClaim(0), content.toDelivery("timers", 0));
     }
 
@@ -69,8 +73,9 @@ class ReinstatementTest {
     private <T> CompletableFuture<T> onShard(BiConsumer<SchedulerParts, Consumer<T>> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
         Shard shard = broker.host.of(timers.topicPartition()).shard();
-        shard.execute(() -> task.accept(Objects.requireNonNull(feature.schedulers().find(shard, timers)).parts(),
-                result::complete));
+        shard.execute(
+                () -> task.accept(Objects.requireNonNull(feature.schedulers().find(shard, timers)).parts(),
+                        result::complete));
         return result;
     }
 

@@ -95,7 +95,8 @@ class ScheduleAdmissionTest {
         Uuid misspelt = broker.topic("timer", 1);
         Uuid archive = broker.topic("archive", 1, Map.of("scheduler.enable", "false"));
         SimpleRecord similar = tombstone("a", "scheduler-target-topix=a b=scheduler-target-topic");
-        Supplier<MemoryRecords> batch = () -> MemoryRecords.withRecords(Compression.of(codec).build(), similar,
+        Supplier<MemoryRecords> batch = () -> MemoryRecords.withRecords(Compression.of(codec).build(),
+                similar,
                 to("orders", "b"), similar);
 
         PartitionProduceResponse refusal = TestRequests.write(broker, TestRequests.BY_ID_VERSION, "timer",
@@ -187,7 +188,8 @@ class ScheduleAdmissionTest {
                 "max.message.bytes", Integer.toString(batch.sizeInBytes())));
         broker.setOnTopic("orders", "max.message.bytes", "100000");
 
-        assertThat(TestRequests.error(TestRequests.write(broker, TestRequests.BY_ID_VERSION, "full", full, 0, batch)))
+        assertThat(TestRequests
+                .error(TestRequests.write(broker, TestRequests.BY_ID_VERSION, "full", full, 0, batch)))
                 .isEqualTo(Errors.NONE);
     }
 
@@ -229,7 +231,8 @@ class ScheduleAdmissionTest {
     }
 
     private Errors cancelInTransaction(String id, long producerId, int first) throws Exception {
-        return writeInTransaction(id, producerId, first, many(1_000, each -> tombstone("k" + (first + each), "")));
+        return writeInTransaction(id, producerId, first,
+                many(1_000, each -> tombstone("k" + (first + each), "")));
     }
 
     private Errors writeInTransaction(String id, long producerId, int sequence, SimpleRecord... records)

@@ -100,7 +100,8 @@ class ScheduleIndexTest {
             long producerId = random.nextInt(4) - 1L;
             KeyWritten written = new KeyWritten(id(random.nextInt(random.oneIn(2) ? 20 : 5_000)),
                     nextOffset++,
-                    random.oneIn(10) == step < 20_000 ? LogChange.NEVER : random.nextInt(1_000), null, producerId);
+                    random.oneIn(10) == step < 20_000 ? LogChange.NEVER : random.nextInt(1_000), null,
+                    producerId);
             index.apply(written);
             if (producerId == LogChange.NO_TRANSACTION)
                 commit.accept(written);

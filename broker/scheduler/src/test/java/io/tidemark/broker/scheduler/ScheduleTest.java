@@ -74,8 +74,9 @@ class ScheduleTest {
         Schedule original = schedule("trace=1 scheduler-delay-ms=1500" + TO_ORDERS);
         SimpleRecord stored = original.toCopy();
 
-        Schedule copy = Schedule.of(new ScheduleRecord(99, Schedules.NOW_MS + 60_000, stored.key(), stored.value(),
-                List.of(stored.headers()), 100, false));
+        Schedule copy = Schedule
+                .of(new ScheduleRecord(99, Schedules.NOW_MS + 60_000, stored.key(), stored.value(),
+                        List.of(stored.headers()), 100, false));
 
         assertThat(copy.dueMs()).isEqualTo(original.dueMs());
         assertThat(copy.toDelivery("timers", 5)).isEqualTo(original.toDelivery("timers", 5));
@@ -84,7 +85,8 @@ class ScheduleTest {
     @Test
     void noteOfTheLeaderReplacesThatOfAProducer() {
         WriterIdentity writer = Schedules.writer("CN=Ann Lee", true);
-        List<Header> claimed = ScheduleNote.WRITER.setIn(List.of(), Schedules.writer("admin", false).toNote());
+        List<Header> claimed = ScheduleNote.WRITER.setIn(List.of(),
+                Schedules.writer("admin", false).toNote());
 
         assertThat(WriterIdentity.of(new ScheduleRecord(0, 0, ByteBuffer.allocate(1), null,
                 ScheduleNote.WRITER.setIn(claimed, writer.toNote()), 100, false))).isEqualTo(writer);

@@ -31,10 +31,13 @@ final class SchedulerFeature implements TestBroker.Feature {
     @Override
     public List<ApiHandler<?, ?>> join(BrokerContext context) {
         LaneResources lanes = new LaneResources(context.peers().get(), new AtomicInteger(1));
-        WriterRights writers = new WriterRights(Authorization.of(context.config(), context.images(), context.clock()),
+        WriterRights writers = new WriterRights(
+                Authorization.of(context.config(), context.images(), context.clock()),
                 context.images(), context.config().listeners());
-        schedulers = new HostedSchedulers(new SchedulerContext(context.images(), context.clock(), context.randomness(),
-                context.io(), budget, () -> {}, TRANSACTION_TIMEOUT_MS, writers, lanes, lanes), context.replicas());
+        schedulers = new HostedSchedulers(
+                new SchedulerContext(context.images(), context.clock(), context.randomness(),
+                        context.io(), budget, () -> {}, TRANSACTION_TIMEOUT_MS, writers, lanes, lanes),
+                context.replicas());
         return List.of();
     }
 

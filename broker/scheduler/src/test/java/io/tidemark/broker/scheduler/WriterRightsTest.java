@@ -22,11 +22,13 @@ import org.junit.jupiter.api.Test;
 class WriterRightsTest {
     private static final ByteString KEY = ByteString.copyFrom(new byte[32]);
 
-    private final NodeConfig config = NodeConfigs.of("authorizer.class.name=" + SecurityKeys.STANDARD_AUTHORIZER,
+    private final NodeConfig config = NodeConfigs.of(
+            "authorizer.class.name=" + SecurityKeys.STANDARD_AUTHORIZER,
             "super.users=User:ann;User:removed;User:certified");
     private final ClusterImage image = ClusterImage.EMPTY.replay(Events.record()
             .setScramCredentialChanged(ScramCredentialChanged.newBuilder().setUser("ann")
-                    .setMechanism(ScramMechanism.SCRAM_SHA_256).setSalt(KEY).setStoredKey(KEY).setServerKey(KEY)
+                    .setMechanism(ScramMechanism.SCRAM_SHA_256).setSalt(KEY).setStoredKey(KEY)
+                    .setServerKey(KEY)
                     .setIterations(4_096))
             .build());
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
@@ -39,9 +41,11 @@ class WriterRightsTest {
     void aWriterIsRevokedByTheLossOfItsCredentialOrOfItsRight() {
         Map<TargetUse, String> revoked = new HashMap<>();
 
-        new WriterRights(Authorization.of(config, () -> image, scheduler.clock()), () -> image, config.listeners())
+        new WriterRights(Authorization.of(config, () -> image, scheduler.clock()), () -> image,
+                config.listeners())
                 .findRevoked(scheduler.shard("shard"),
-                        Set.of(use("ann", true), use("removed", true), use("certified", false), use("eve", false)),
+                        Set.of(use("ann", true), use("removed", true), use("certified", false),
+                                use("eve", false)),
                         revoked::putAll);
 
         assertThat(revoked).isEqualTo(

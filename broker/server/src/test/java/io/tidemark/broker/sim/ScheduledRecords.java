@@ -106,7 +106,8 @@ public final class ScheduledRecords implements Workload {
         MemoryBudget budget = MemoryBudget.unlimited();
         budgets.put(incarnation, budget);
         NodeConfig config = in.configOf(incarnation.broker().id);
-        WriterRights writers = new WriterRights(Authorization.of(config, incarnation.images, in.scheduler.clock()),
+        WriterRights writers = new WriterRights(
+                Authorization.of(config, incarnation.images, in.scheduler.clock()),
                 incarnation.images, config.listeners());
         servers.put(incarnation, new TransactionServer(incarnation, io, () -> ++producerIds, markers,
                 (_, _) -> new OddValuesOnly(), peers -> {
@@ -264,7 +265,8 @@ public final class ScheduledRecords implements Workload {
         for (String topic : List.of(TARGET, PICKY_TARGET))
             partitions(topic).forEach(each -> checkTarget(history(each), deliveries));
         for (SimulatedPartition each : partitions(SOURCE))
-            history(each).byKey().values().forEach(records -> checkKey(history(each), withoutCopies(records), deliveries));
+            history(each).byKey().values()
+                    .forEach(records -> checkKey(history(each), withoutCopies(records), deliveries));
         if (!deliveries.isEmpty())
             throw new AssertionError("delivered without a committed schedule: " + deliveries);
         in.runFor(1_000);

@@ -96,7 +96,8 @@ final class ListSchedulesCommand extends ConnectingCommand {
                     + " in " + overview.topic()
                     + (overview.held() == 0 ? ""
                             : ", " + ConsoleText.number(overview.held()) + " of them held")
-                    + (overview.pending() > limit && overview.earliest().size() == limit && limit < ScheduleClient.MAX_LISTED
-                            ? "; --limit shows more" : ""));
+                    + (overview.pending() > limit && overview.earliest().size() == limit
+                            && limit < ScheduleClient.MAX_LISTED
+                                    ? "; --limit shows more" : ""));
     }
 }

@@ -60,7 +60,8 @@ final class AclConfinement {
 
     private Stream<AclAdded> confine(AclAdded acl, SyncFindings findings) {
         if (acl.getResourceType() != ResourceType.TOPIC.code()
-                || acl.getPermissionType() != AclPermissionType.ALLOW.code() || local.contains(StandardAcl.of(acl)))
+                || acl.getPermissionType() != AclPermissionType.ALLOW.code()
+                || local.contains(StandardAcl.of(acl)))
             return Stream.of(acl);
         Optional<String> prefix = prefixOf(acl);
         Optional<String> opened = matching(acl, foreign).findFirst();
@@ -70,8 +71,10 @@ final class AclConfinement {
         String name = StandardAcl.of(acl).toString();
         // Applications that have moved depend on it, and the ACLs that name their topics no longer change.
         if (copied.contains(acl) && matching(acl, promoted).findAny().isPresent()) {
-            opened.ifPresent(topic -> findings.note("acl", name, "It stays for the promoted topics, and also applies"
-                    + " to others here, such as " + topic + ": add a Deny for those that it must not open."));
+            opened.ifPresent(topic -> findings.note("acl", name,
+                    "It stays for the promoted topics, and also applies"
+                            + " to others here, such as " + topic
+                            + ": add a Deny for those that it must not open."));
             return Stream.of(acl);
         }
         if (prefix.isPresent() || opened.isPresent())
@@ -86,11 +89,13 @@ final class AclConfinement {
     private static Optional<String> prefixOf(AclAdded acl) {
         if (acl.getPatternType() == PatternType.PREFIXED.code())
             return Optional.of(acl.getResourceName());
-        return acl.getResourceName().equals(ResourcePattern.WILDCARD_RESOURCE) ? Optional.of("") : Optional.empty();
+        return acl.getResourceName().equals(ResourcePattern.WILDCARD_RESOURCE) ? Optional.of("")
+                : Optional.empty();
     }
 
     private static Stream<String> matching(AclAdded acl, NavigableSet<String> topics) {
-        return prefixOf(acl).map(prefix -> topics.tailSet(prefix).stream().takeWhile(each -> each.startsWith(prefix)))
+        return prefixOf(acl)
+                .map(prefix -> topics.tailSet(prefix).stream().takeWhile(each -> each.startsWith(prefix)))
                 .orElseGet(() -> Stream.of(acl.getResourceName()).filter(topics::contains));
     }
 }

@@ -54,7 +54,8 @@ final class MirrorScope {
     private static List<String> wholePrefixes(String expression) {
         if (!PLAIN_ALTERNATIVES.matcher(expression).matches())
             return List.of();
-        return Pattern.compile("\\|").splitAsStream(expression).map(WHOLE_PREFIX::matcher).filter(Matcher::matches)
+        return Pattern.compile("\\|").splitAsStream(expression).map(WHOLE_PREFIX::matcher)
+                .filter(Matcher::matches)
                 .map(each -> each.group(1).replace("\\", "")).toList();
     }
 

@@ -224,11 +224,13 @@ final class ModelSource implements SourceConnector {
                         allowed.stream().map(each -> acl(each, AclPermissionType.ALLOW))).toList());
     }
 
-    private static DescribeAclsResponseData.DescribeAclsResource acl(String topic, AclPermissionType permission) {
+    private static DescribeAclsResponseData.DescribeAclsResource acl(String topic,
+            AclPermissionType permission) {
         return new DescribeAclsResponseData.DescribeAclsResource().setResourceType(ResourceType.TOPIC.code())
                 .setResourceName(topic)
                 .setPatternType((topic.endsWith("-") ? PatternType.PREFIXED : PatternType.LITERAL).code())
-                .setAcls(List.of(new DescribeAclsResponseData.AclDescription().setPrincipal("User:ann").setHost("*")
+                .setAcls(List.of(new DescribeAclsResponseData.AclDescription().setPrincipal("User:ann")
+                        .setHost("*")
                         .setOperation(AclOperation.WRITE.code()).setPermissionType(permission.code())));
     }
 

@@ -92,7 +92,8 @@ class SyncRoundTest {
         world.promote("own");
         world.createHere("own-changelog");
 
-        assertThat(world.synchronize()).singleElement().matches(each -> each.getMessage().contains("own-changelog"));
+        assertThat(world.synchronize()).singleElement()
+                .matches(each -> each.getMessage().contains("own-changelog"));
         assertThat(aclNames()).containsExactly("*");
     }
 
@@ -101,10 +102,12 @@ class SyncRoundTest {
         "(own|shop-.*|a)b, '', own shared", "shop\\..*, '', own shared", ".*, '', * shop-"})
     void aPatternIsCopiedOnlyIfTheMirrorTakesAllItsNames(String topics, String excluded, String expected) {
         Set<AclAdded> acls = Set.of(allow("*", PatternType.LITERAL), allow("shop-", PatternType.PREFIXED));
-        MirrorChanged mirror = world.worker.mirror().toBuilder().setTopics(topics).setExcludedTopics(excluded).build();
+        MirrorChanged mirror = world.worker.mirror().toBuilder().setTopics(topics).setExcludedTopics(excluded)
+                .build();
 
         assertThat(new AclConfinement(world.image, mirror, new MetadataResponseData()).confine(acls,
-                new SyncFindings())).map(AclAdded::getResourceName).containsExactlyInAnyOrder(expected.split(" "));
+                new SyncFindings())).map(AclAdded::getResourceName)
+                .containsExactlyInAnyOrder(expected.split(" "));
     }
 
     private static AclAdded allow(String name, PatternType pattern) {

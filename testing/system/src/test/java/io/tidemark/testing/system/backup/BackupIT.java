@@ -262,7 +262,8 @@ class BackupIT {
     @Order(4)
     void aRestoreIsRefusedIfItsNewNameHasFurtherReaders() throws Exception {
         create();
-        AclBinding wider = new AclBinding(new ResourcePattern(ResourceType.TOPIC, "public-", PatternType.PREFIXED),
+        AclBinding wider = new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "public-", PatternType.PREFIXED),
                 new AccessControlEntry("User:bob", "*", AclOperation.READ, AclPermissionType.ALLOW));
         admin.createAcls(List.of(wider)).all().get();
 

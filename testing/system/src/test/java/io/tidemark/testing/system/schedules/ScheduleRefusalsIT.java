@@ -140,7 +140,8 @@ class ScheduleRefusalsIT {
         user.run(0, "configs set --topic " + user.schedules() + " scheduler.pause=false");
 
         user.await("schedules list " + user.schedules(), "User:ANONYMOUS, may no longer write");
-        assertThat(user.run(1, "schedules cancel " + user.schedules() + " id")).contains("the schedule's target");
+        assertThat(user.run(1, "schedules cancel " + user.schedules() + " id"))
+                .contains("the schedule's target");
         user.run(0, "acls add --user ANONYMOUS --operation Write --topic revoked");
         user.assertDelivered(0, "id");
         assertThat(user.delivered(1).getFirst().headers().headers("scheduler-topic")).hasSize(1);

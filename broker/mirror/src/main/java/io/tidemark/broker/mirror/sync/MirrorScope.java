@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class MirrorScope {
     /** Kafka does not mark this topic as internal. */
     private static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
+    private static final Pattern BAR = Pattern.compile("\\|");
     private static final Pattern PLAIN_ALTERNATIVES = Pattern.compile("(?:[\\w.*|-]|\\\\\\.)*+");
     private static final Pattern WHOLE_PREFIX = Pattern.compile("((?:[\\w.-](?!\\*)|\\\\\\.)*+)\\.\\*");
 
@@ -54,7 +55,7 @@ final class MirrorScope {
     private static List<String> wholePrefixes(String expression) {
         if (!PLAIN_ALTERNATIVES.matcher(expression).matches())
             return List.of();
-        return Pattern.compile("\\|").splitAsStream(expression).map(WHOLE_PREFIX::matcher)
+        return BAR.splitAsStream(expression).map(WHOLE_PREFIX::matcher)
                 .filter(Matcher::matches)
                 .map(each -> each.group(1).replace("\\", "")).toList();
     }

@@ -95,8 +95,7 @@ class ReinstatementTest {
 
     @Test
     void aCancellationThatIsNotReplayedYetIsNotOverridden() throws Exception {
-        broker.blockIo();
-        write(tombstone("id", ""));
+        Schedules.appendWithoutReplay(broker, timers.topicId(), tombstone("id", ""));
 
         var copies = reinstate();
         assertThat(broker.endOf("timers", 0)).isEqualTo(3);

@@ -161,8 +161,7 @@ class ScheduleAdmissionTest {
     void scheduleIsProtectedBeforeItIsReplayed() throws Exception {
         broker.topic("billing", 1);
         write(to("orders", "first"));
-        broker.blockIo();
-        write(to("billing", "theirs"));
+        Schedules.appendWithoutReplay(broker, timers, to("billing", "theirs"));
         closed = "billing";
 
         assertRefused(Errors.TOPIC_AUTHORIZATION_FAILED, "for another topic", tombstone("theirs", ""));

@@ -1,16 +1,22 @@
 package io.tidemark.broker.scheduler;
 
+import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.api.TestRequests;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.utils.Utils;
 
-/** Builds the records of schedules. */
+/** Builds and writes the records of schedules. */
 final class Schedules {
     static final long NOW_MS = 1_700_000_000_000L;
 
@@ -37,6 +43,15 @@ final class Schedules {
 
     static SimpleRecord to(String target, String key) {
         return to(target, key, 1, "");
+    }
+
+    /** Blocks the broker's I/O threads, and appends a record to "timers". Its write times out meanwhile. */
+    static void appendWithoutReplay(TestBroker broker, Uuid timers, SimpleRecord record) throws Exception {
+        MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE, record);
+        broker.blockIo();
+        broker.sendAndReceive(ApiKeys.PRODUCE, TestRequests.BY_ID_VERSION, TestRequests
+                .produce(-1, TestRequests.to("timers", timers, TestRequests.part(0, batch)))
+                .setTimeoutMs(1_000));
     }
 
     static WriterIdentity writer(String user, boolean isScramUser) {

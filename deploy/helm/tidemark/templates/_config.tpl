@@ -64,6 +64,8 @@ sasl.enabled.mechanisms: SCRAM-SHA-512
 authorizer.class.name: org.apache.kafka.metadata.authorizer.StandardAuthorizer
 allow.everyone.if.no.acl.found: false
 super.users: {{ prepend .Values.auth.superUsers $subject | join ";User:" | print "User:" | quote }}
+{{- else if .Values.auth.allowRemoval }}
+allow.security.removal: true
 {{- end }}
 
 {{- if .Values.racks.enabled }}

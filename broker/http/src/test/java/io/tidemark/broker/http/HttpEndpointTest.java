@@ -27,7 +27,7 @@ class HttpEndpointTest {
             BROKERS:SSL                                              | BROKERS | 0.0.0.0   | ssl.client.auth=required
             BROKERS:SASL_SSL,A:SASL_PLAINTEXT                        | A       | 0.0.0.0   | ''
             BROKERS:PLAINTEXT,A:PLAINTEXT,B:SSL,C:SASL_PLAINTEXT     | C       | 0.0.0.0   | ''
-            BROKERS:SSL,A:SSL,B:SASL_SSL,C:SASL_SSL                  | B       | 0.0.0.0   | ssl.client.auth=required
+            BROKERS:SSL,A:SSL,B:SASL_SSL,C:SASL_SSL                  | B       | 0.0.0.0   | listener.name.a.ssl.client.auth=required
             BROKERS:SASL_SSL,A:PLAINTEXT                             | A       | 127.0.0.1 | http.security.listener.name=a
             """)
     void itFollowsTheMostSecureClientListenerAndLeavesLoopbackOnlyWithLogins(String protocols,

@@ -56,7 +56,8 @@ class ConnectionAuthenticationTest {
         Client(String setting) {
             try {
                 listener = new ListenerAuthentication(new DynamicBrokerConfig(NodeConfigs.of(
-                        "sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256", setting,
+                        "listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
+"sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256", setting,
                         "listener.name.client.plain.sasl.jaas.config="
                                 + "org.apache.kafka.common.security.plain.PlainLoginModule required"
                                 + " user_ann=\"secret\" user_bob=\"secret\";"),

@@ -262,10 +262,11 @@ final class BrokerNode {
         security.authentication().validate(changed);
     }
 
-    /** Applies the dynamic TLS and SASL settings before the first client can connect under those of the file. */
+    /** Applies the security in the metadata before the first client can connect under that of the file alone. */
     private void applyDynamicSecurity() throws NodeStartException {
         DynamicBrokerConfig newest = images.settings().broker();
         try {
+            new SecurityGuard(config, environment.disk()).requireAuthorizerFor(images.get());
             newest.requireLoadableClasses();
             tls.listeners().useAtStart(newest);
             security.authentication().validate(newest);

@@ -1,6 +1,7 @@
 package io.tidemark.broker.node;
 
 import io.tidemark.broker.recovery.RecoveryFiles;
+import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigSource;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
@@ -57,18 +58,20 @@ public final class Node {
     public String start() throws NodeStartException, InterruptedException {
         try {
             return startParts();
-        } catch (IOException e) {
+        } catch (IOException | ConfigException e) {
             throw new NodeStartException(String.valueOf(e.getMessage()), e);
         }
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The future never fails.
-    private String startParts() throws IOException, NodeStartException, InterruptedException {
+    private String startParts() throws IOException, ConfigException, NodeStartException, InterruptedException {
         Optional<String> foreign = KafkaDirectories.refusal(environment.disk(),
                 Stream.concat(config.logDirs().stream(), Stream.of(config.metadataLogDir())).toList());
         if (foreign.isPresent())
             throw new NodeStartException(foreign.get(), null);
         requireNoRecovery();
+        SecurityGuard security = new SecurityGuard(config, environment.disk());
+        security.requireEarlierProtections();
         monitoring.begin(config, environment.clock());
         awaitListenerHosts();
         BrokerNode newBroker = null;
@@ -88,6 +91,7 @@ public final class Node {
         }
         if (newBroker != null)
             newBroker.serve(controller == null ? Optional::empty : controller::notReadyBecause);
+        security.storeProtections();
         monitoring.onServing();
         return "Node %d serves %s".formatted(config.nodeId(),
                 newBroker == null ? controllers() : newBroker.addresses());

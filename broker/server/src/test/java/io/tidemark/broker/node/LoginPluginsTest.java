@@ -71,6 +71,7 @@ class LoginPluginsTest {
                         inter.broker.listener.name=OPEN
                         num.shards=1
                         ssl.client.auth=required
+                        listener.name.others.ssl.client.auth=none
                         authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
                         super.users=User:%4$s
                         delegation.token.secret.key=secret

@@ -321,6 +321,9 @@ public final class ConfigLoader {
             IgnoredRestrictions ignored = new IgnoredRestrictions(listeners,
                     values.get(ListenerKeys.LISTENER_SECURITY_PROTOCOL_MAP));
             otherLines.forEach((name, value) -> ignored.inFile(name, value).ifPresent(problems::add));
+            addIndependentProblems(ignored.withoutPrefix(values, listener -> otherLines.keySet().stream()
+                    .anyMatch((ListenerOverrides.PREFIX + listener + "."
+                            + SecurityKeys.SSL_CLIENT_AUTH)::equalsIgnoreCase)));
         }
 
         void finish(ConfigValues values, Listeners listeners) {

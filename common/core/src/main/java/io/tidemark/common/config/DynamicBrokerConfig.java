@@ -93,7 +93,8 @@ public final class DynamicBrokerConfig {
     public Optional<String> ignoredRestriction(String name, String value) {
         return new IgnoredRestrictions(node.listeners(),
                 node.get(ListenerKeys.LISTENER_SECURITY_PROTOCOL_MAP))
-                .atRunTime(name, value.strip());
+                .atRunTime(name, value.strip(),
+                        listener -> listenerOverride(listener, SecurityKeys.SSL_CLIENT_AUTH).isPresent());
     }
 
     /** Refuses a class in a dynamic config that an earlier version accepted and ignored, unless the file overrules it. */

@@ -1,11 +1,13 @@
 package io.tidemark.common.config;
 
 import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.ConfigValues;
 import io.tidemark.common.config.key.DefaultValue;
 import io.tidemark.common.config.key.ListenerOverrides;
 import io.tidemark.common.config.key.NearestName;
 import io.tidemark.common.config.key.NodeKeys;
 import io.tidemark.common.config.key.Parsed;
+import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.config.key.UnsupportedKeyReasons;
 import java.util.HashMap;
 import java.util.List;
@@ -13,14 +15,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /**
  * Finds settings that are meant to restrict access and would have no effect: security classes that cannot be loaded,
- * misspelled keys, and prefixes that match no listener or mechanism. Other settings without effect only cause a
- * warning. Immutable; safe on any thread.
+ * misspelled keys, prefixes that match no listener or mechanism, and keys that lack the listener or the authorizer
+ * that would apply them. Other settings without effect only cause a warning. Immutable; safe on any thread.
  */
 public final class IgnoredRestrictions {
     /** The keys without which a node admits more than with them. */
@@ -54,6 +57,7 @@ public final class IgnoredRestrictions {
 
     /** What the keys of all connection limits begin with. */
     private static final String CONNECTION_LIMITS = "max.connection";
+    private static final String ENABLED_MECHANISMS = "sasl.enabled.mechanisms";
     private static final String JAAS = "sasl.jaas.config";
     private static final Set<String> MECHANISMS = Set.of("plain", "scram-sha-256", "scram-sha-512",
             "oauthbearer",
@@ -119,8 +123,64 @@ public final class IgnoredRestrictions {
         return restricts(keyName, value) ? wrongPrefix(name, keyName, value, true) : Optional.empty();
     }
 
+    /**
+     * The problems of the keys that a file sets without a prefix.
+     *
+     * @param hasOwnClientAuth whether {@code ssl.client.auth} is set with the prefix of a listener
+     */
+    List<String> withoutPrefix(ConfigValues values, Predicate<String> hasOwnClientAuth) {
+        return Stream.of(missingAuthorizer(values), missingSasl(values),
+                ignoredClientAuth(values.get(SecurityKeys.SSL_CLIENT_AUTH), hasOwnClientAuth))
+                .flatMap(Optional::stream).toList();
+    }
+
+    private static Optional<String> missingAuthorizer(ConfigValues values) {
+        if (!values.get(SecurityKeys.AUTHORIZER_CLASS_NAME).isEmpty())
+            return Optional.empty();
+        String reason = "without " + SecurityKeys.AUTHORIZER_CLASS_NAME + ", every client may do everything";
+        ConfigKey<Boolean> allowEveryone = SecurityKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND;
+        if (!values.get(SecurityKeys.SUPER_USERS).isBlank())
+            return refusal(SecurityKeys.SUPER_USERS.name(), reason);
+        return values.isSet(allowEveryone) && !values.get(allowEveryone)
+                ? refusal(allowEveryone.name(), reason)
+                : Optional.empty();
+    }
+
+    private Optional<String> missingSasl(ConfigValues values) {
+        // Kafka's documented default is in many files that have no use for it.
+        List<String> mechanisms = values.get(SecurityKeys.SASL_ENABLED_MECHANISMS);
+        boolean isChosen = !mechanisms.isEmpty()
+                && !isDefault(SecurityKeys.SASL_ENABLED_MECHANISMS, String.join(",", mechanisms));
+        return isChosen && isBrokerWithout("SASL")
+                ? refusal(ENABLED_MECHANISMS, "no listener has the protocol SASL_SSL or SASL_PLAINTEXT")
+                : Optional.empty();
+    }
+
+    /** Without a prefix the key does not apply to SASL_SSL (KIP-684), so such a listener must have its own value. */
+    private Optional<String> ignoredClientAuth(String value, Predicate<String> hasOwnClientAuth) {
+        if (!value.equals("required"))
+            return Optional.empty();
+        if (isBrokerWithout("SSL"))
+            return refusal(CLIENT_AUTH, "no listener uses TLS");
+        return listeners.ofClients().stream().filter(each -> each.protocol() == SecurityProtocol.SASL_SSL)
+                .map(Listener::name).filter(hasOwnClientAuth.negate()).findFirst()
+                .flatMap(name -> refusal(CLIENT_AUTH, "the listener " + name + " has SASL_SSL, so it needs "
+                        + ListenerOverrides.PREFIX + name.toLowerCase(Locale.ROOT) + "." + CLIENT_AUTH
+                        + " with the value required or none"));
+    }
+
+    /** A node that is only a controller may have the lines of the brokers, with which it shares a file. */
+    private boolean isBrokerWithout(String partOfProtocol) {
+        return !listeners.ofClients().isEmpty() && Stream
+                .concat(listeners.ofClients().stream().map(each -> each.protocol().name),
+                        listeners.controllerNames().stream().map(name -> mapped.getOrDefault(name, "")))
+                .noneMatch(protocol -> protocol.contains(partOfProtocol));
+    }
+
     /** The problem of a dynamic config of this broker; empty if it has none. */
-    Optional<String> atRunTime(String name, String value) {
+    Optional<String> atRunTime(String name, String value, Predicate<String> hasOwnClientAuth) {
+        if (name.equals(CLIENT_AUTH))
+            return ignoredClientAuth(value, hasOwnClientAuth);
         if (!name.startsWith(ListenerOverrides.PREFIX))
             return name.equals(JAAS) ? refusal(name, "it needs the prefix of a listener and a mechanism")
                     : Optional.empty();
@@ -143,7 +203,7 @@ public final class IgnoredRestrictions {
             case "listeners" -> SECURED_ADDRESS.matcher(value).find();
             case "listener.security.protocol.map" ->
                 !protocols(value).values().stream().allMatch(SecurityProtocol.PLAINTEXT.name::equals);
-            case "sasl.enabled.mechanisms" -> true;
+            case ENABLED_MECHANISMS -> true;
             default -> RESTRICTING.contains(key)
                     && NodeKeys.find(key).filter(each -> isDefault(each, value)).isEmpty();
         };
@@ -169,6 +229,9 @@ public final class IgnoredRestrictions {
                 && listeners.ofControllers().stream()
                         .anyMatch(each -> each.name().equalsIgnoreCase(listener)))
             return refusal(name, "the controller listener has a fixed limit of connections");
+        if (key.equals(ENABLED_MECHANISMS) && listeners.ofClients().stream().anyMatch(
+                each -> each.name().equalsIgnoreCase(listener) && !each.protocol().name.startsWith("SASL")))
+            return refusal(name, "the listener does not use SASL");
         boolean isUnencrypted = listeners.find(listener).map(Listener::protocol)
                 .filter(each -> each == SecurityProtocol.PLAINTEXT || each == SecurityProtocol.SASL_PLAINTEXT)
                 .isPresent();

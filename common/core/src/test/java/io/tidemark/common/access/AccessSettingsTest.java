@@ -42,7 +42,7 @@ class AccessSettingsTest {
 
     @Test
     void aNodeWithoutAnAuthorizerHasNone() throws ConfigException, IOException {
-        assertThat(AccessSettings.of(config("super.users=User:root"))).isEmpty();
+        assertThat(AccessSettings.of(config("allow.everyone.if.no.acl.found=true"))).isEmpty();
     }
 
     /** The name in a certificate contains commas and equals signs. */

@@ -91,6 +91,28 @@ class IgnoredRestrictionsTest {
                 .hasMessageContaining("no listener \"plaintxt\"");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"super.users=User:root", "allow.everyone.if.no.acl.found=false",
+        "ssl.client.auth=required", "sasl.enabled.mechanisms=PLAIN",
+        "listener.name.plaintext.sasl.enabled.mechanisms=PLAIN"})
+    void aRestrictionThatNothingOnTheNodeAppliesStopsTheStart(String line) {
+        assertThatThrownBy(() -> NodeConfigs.of(line))
+                .hasMessageContainingAll(line.substring(0, line.indexOf('=')), "would have no effect");
+    }
+
+    @Test
+    void certificatesThatAreRequiredWithoutAPrefixNeedADecisionForEachListenerWithSasl() {
+        String withSasl = LISTENERS.replace("OUTER_TLS:SSL", "OUTER_TLS:SASL_SSL");
+        String own = "listener.name.outer_tls.ssl.client.auth";
+
+        assertThatThrownBy(() -> NodeConfigs.of(withSasl, "ssl.client.auth=required"))
+                .hasMessageContaining(own);
+        assertThatCode(() -> NodeConfigs.of(withSasl, "ssl.client.auth=required", own + "=none"))
+                .doesNotThrowAnyException();
+        assertThat(new DynamicBrokerConfig(NodeConfigs.of(withSasl), Map.of(), Map.of())
+                .ignoredRestriction("ssl.client.auth", "required")).isPresent();
+    }
+
     @Test
     void aControllerMayHaveTheLinesOfTheBrokersListeners() {
         String controller = """

@@ -1,9 +1,11 @@
 package io.tidemark.deploy.node;
 
+import io.tidemark.broker.node.SecurityGuard;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.sasl.LoginChecks;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.deploy.container.ContainerNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,8 +47,10 @@ public final class NodeCommand extends ConsoleCommand {
         ContainerNode container = ContainerNode.detect();
         if (container != null)
             container.configure(file, overrides);
-        FileCheck check = FileCheck.of(
-                NodeProcess.configLoader().check(file, overrides, config -> new LoginChecks(config).run()));
+        FileCheck check = FileCheck.of(NodeProcess.configLoader().check(file, overrides, config -> {
+            new LoginChecks(config).run();
+            new SecurityGuard(config, OsDisk.INSTANCE).check();
+        }));
         if (isJson)
             new JsonLines(out()).write(check);
         else

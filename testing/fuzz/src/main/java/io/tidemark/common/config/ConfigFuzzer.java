@@ -53,6 +53,7 @@ public final class ConfigFuzzer implements FuzzTarget {
             sasl.enabled.mechanisms=PLAIN
             sasl.mechanism.inter.broker.protocol=PLAIN
             listener.name.a.plain.sasl.jaas.config=PlainLoginModule required /* users */ user_ann="secret";
+            authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
             super.users=User:ann;User:bob
             """, """
             ssl.principal.mapping.rules=RULE:^CN=(.*?),OU=(.*)$/$1@$2/L,DEFAULT

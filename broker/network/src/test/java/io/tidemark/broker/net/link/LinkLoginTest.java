@@ -49,7 +49,8 @@ class LinkLoginTest {
         try {
             return new ConnectionAuthentication(new ListenerAuthentication(
                     new DynamicBrokerConfig(NodeConfigs.of(
-                            "sasl.enabled.mechanisms=" + mechanisms,
+                            "listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
+"sasl.enabled.mechanisms=" + mechanisms,
                             "connections.max.reauth.ms=" + SESSION_MS,
                             "listener.name.brokers.plain.sasl.jaas.config=" + MODULE + users), Map.of(),
                             Map.of()),

@@ -34,6 +34,11 @@ public final class SecurityKeys {
             .own().served()
             .doc("Whether all principals may access a resource that has no ACL. In Kafka a key of "
                     + "its authorizer.");
+    public static final ConfigKey<Boolean> ALLOW_SECURITY_REMOVAL = TABLE
+            .flag("allow.security.removal", false).own().served()
+            .doc("Whether the node starts without the authorizer, logins or TLS that it last ran with, or without an "
+                    + "authorizer although the cluster has ACLs. See [removing security](../operations/security.md#removing-security).");
+
     public static final ConfigKey<Optional<Secret>> INITIAL_SCRAM_CREDENTIALS = TABLE
             .optional("initial.scram.credentials", ValueType.SECRET).own().served()
             .doc("The first users of a new cluster, as `tidemark security init` writes them. The controller that "

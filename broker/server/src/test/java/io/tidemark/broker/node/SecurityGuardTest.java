@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +133,15 @@ class SecurityGuardTest {
         Files.delete(root.resolve("data").resolve(SecurityGuard.FILE_NAME));
 
         assertThatThrownBy(guard(listeners(""))::check).hasMessageContaining("logins on SASL_PLAINTEXT");
+    }
+
+    @Test
+    void aStartClosesAnExistingLogDirectoryToOtherAccounts() throws Exception {
+        Path data = Files.setPosixFilePermissions(root.resolve("data"), PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        run("", () -> {});
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data))).isEqualTo("rwxr-x---");
     }
 
     private String listeners(String more) {

@@ -103,6 +103,13 @@ public interface Disk {
      */
     default void restrictToOwner(Path path) throws IOException {}
 
+    /**
+     * Takes all permissions for a directory from accounts other than its owner and group. That covers what an earlier
+     * release or a copy has left in it; files that this disk creates give those accounts none anyway. Does nothing
+     * if the directory is missing, or if everybody may write to it, since it is then shared on purpose, like /tmp.
+     */
+    default void closeToOthers(Path directory) throws IOException {}
+
     /** Renames a file or a directory in one step; a file that has the new name already is replaced. */
     void rename(Path from, Path to) throws IOException;
 

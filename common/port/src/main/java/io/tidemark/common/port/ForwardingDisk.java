@@ -79,6 +79,11 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public void closeToOthers(Path directory) throws IOException {
+        disk.closeToOthers(directory);
+    }
+
+    @Override
     public void restrictToOwner(Path path) throws IOException {
         disk.restrictToOwner(path);
     }

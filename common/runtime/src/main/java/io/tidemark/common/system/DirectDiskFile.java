@@ -63,7 +63,7 @@ final class DirectDiskFile implements DiskFile {
                 return null;
             Set<OpenOption> all = new HashSet<>(List.of(options));
             all.add(DIRECT);
-            channel = FileChannel.open(path, all);
+            channel = FileChannel.open(path, all, FileModes.attributesOfNew(path));
             long block = Files.getFileStore(path).getBlockSize();
             if (Long.bitCount(block) != 1 || block > MAX_BLOCK_BYTES)
                 return null;

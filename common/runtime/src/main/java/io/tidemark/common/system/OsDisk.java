@@ -161,6 +161,11 @@ public final class OsDisk implements Disk {
     }
 
     @Override
+    public void closeToOthers(Path directory) throws IOException {
+        FileModes.closeToOthers(directory);
+    }
+
+    @Override
     public void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }

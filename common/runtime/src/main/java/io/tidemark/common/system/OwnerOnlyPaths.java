@@ -38,9 +38,9 @@ final class OwnerOnlyPaths {
         }
     }
 
-    /** The attributes to create a file with; none for the defaults of the process. */
+    /** The attributes to create a file with. */
     FileAttribute<?>[] attributesOfNew(Path file) {
-        return covers(file) ? new FileAttribute<?>[] {READ_WRITE} : new FileAttribute<?>[0];
+        return covers(file) ? new FileAttribute<?>[] {READ_WRITE} : FileModes.attributesOfNew(file);
     }
 
     private boolean covers(Path path) {

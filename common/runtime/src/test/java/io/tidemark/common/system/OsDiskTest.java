@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class OsDiskTest {
     @TempDir
@@ -131,5 +133,28 @@ final class OsDiskTest {
         assertThat(probe.waitFor(30, TimeUnit.SECONDS)).isTrue();
         assertThat(probe.exitValue()).isIn(0, 1);
         return probe.exitValue() == 0;
+    }
+
+    @Test
+    void otherAccountsGetNoPermissionForNewFiles() throws IOException {
+        OsDisk.INSTANCE.open(directory.resolve("segment"), Disk.Mode.APPEND).close();
+        OsDisk.INSTANCE.createUncached(directory.resolve("object")).close();
+
+        assertThat(mode(directory.resolve("segment"))).endsWith("0");
+        assertThat(mode(directory.resolve("object"))).endsWith("0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"755,750", "2775,2770", "700,700", "1777,1777"})
+    void aDirectoryIsClosedToOthersUnlessTheyMayWriteToIt(String before, String after) throws IOException {
+        Files.setAttribute(directory, "unix:mode", Integer.parseInt(before, 8));
+
+        OsDisk.INSTANCE.closeToOthers(directory);
+
+        assertThat(mode(directory)).isEqualTo(after);
+    }
+
+    private static String mode(Path path) throws IOException {
+        return Integer.toOctalString((Integer) Files.getAttribute(path, "unix:mode") & 07777);
     }
 }

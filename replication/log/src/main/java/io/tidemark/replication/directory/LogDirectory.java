@@ -5,6 +5,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.IoAction;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.replication.checkpoint.DurableDirectory;
+import io.tidemark.replication.checkpoint.PrivateDirectory;
 import io.tidemark.replication.journal.DirectoryWriter;
 import io.tidemark.replication.journal.GenerationMarker;
 import io.tidemark.replication.journal.JournalReplay;
@@ -116,6 +117,7 @@ public final class LogDirectory implements AutoCloseable {
             throws IOException, LogDirectoryRefusedException {
         if (!disk.exists(path.resolve(MetaProperties.FILE_NAME)))
             DurableDirectory.create(disk, path);
+        PrivateDirectory.protect(disk, path);
         Disk.Lock lock = disk.tryLock(path.resolve(LOCK_FILE));
         if (lock == null) {
             throw new LogDirectoryRefusedException("The log directory " + path

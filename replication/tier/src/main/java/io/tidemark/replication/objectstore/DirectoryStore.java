@@ -5,6 +5,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.Disk.Entry;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.replication.checkpoint.PrivateDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.DirectoryNotEmptyException;
@@ -96,6 +97,9 @@ public final class DirectoryStore implements ObjectStore {
         Path file = path(name);
         Path directory = Objects.requireNonNull(file.getParent());
         requireMounted();
+        // Not at the opening, since a command that only reads must change nothing.
+        if (uploads.get() == 0)
+            PrivateDirectory.protect(disk, root);
         if (mayLackUploads) {
             create(root.resolve(UPLOADS));
             mayLackUploads = false;

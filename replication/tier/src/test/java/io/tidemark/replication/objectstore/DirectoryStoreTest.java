@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
+import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.objectstore.ObjectStore.StoredObject;
 import io.tidemark.sim.CrashKind;
 import io.tidemark.sim.DiskOperation;
@@ -14,11 +15,14 @@ import io.tidemark.sim.SimulatedCrash;
 import io.tidemark.sim.SimulatedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -226,5 +230,16 @@ class DirectoryStoreTest {
 
     private ObjectStore open(Disk disk) throws IOException {
         return DirectoryStore.open(disk, ROOT, clock, new SeededRandomness(clock.wallMs()));
+    }
+
+    @Test
+    void theFirstUploadClosesTheDirectoryToOtherAccounts(@TempDir Path root) throws IOException {
+        Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
+        ObjectStore store = DirectoryStore.open(OsDisk.INSTANCE, root, clock, new SeededRandomness(1));
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root))).isEqualTo("rwxr-xr-x");
+
+        store.put("a", OLD);
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root))).isEqualTo("rwxr-x---");
     }
 }

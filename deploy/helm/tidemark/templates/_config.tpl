@@ -89,11 +89,18 @@ remote.log.storage.s3.{{ $key }}: {{ quote $value }}
 {{- end }}
 {{- end }}
 
+{{/* The names of the bootstrap service that a node would take for foreign ones, and those in the value config. */}}
+{{- define "tidemark.allowedHosts" -}}
+{{ include "tidemark.name" . }}.{{ .Release.Namespace }},{{ include "tidemark.bootstrapHost" . }}
+{{- with get (.Values.config | default dict) "http.allowed.hosts" }},{{ . }}{{ end }}
+{{- end }}
+
 {{/* Takes the root and a component. A controller would warn of keys for the brokers' listeners. */}}
 {{- define "tidemark.serverProperties" -}}
 {{- $ := first . }}
 {{- $isBroker := eq (last .) "broker" }}
-{{- range list (include "tidemark.settings" $ | fromYaml) $.Values.config }}
+{{- $hosts := dict "http.allowed.hosts" (include "tidemark.allowedHosts" $) }}
+{{- range list (include "tidemark.settings" $ | fromYaml) $hosts (omit ($.Values.config | default dict) "http.allowed.hosts") }}
 {{- range $key, $value := . }}
 {{- if or $isBroker (not (regexMatch `^listener\.name\.(clients|external|brokers)\.` $key)) }}
 {{- $text := include "tidemark.text" $value }}

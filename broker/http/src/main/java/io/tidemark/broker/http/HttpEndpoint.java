@@ -43,7 +43,7 @@ public record HttpEndpoint(boolean hasTls, String host, int port, Listener secur
         int colon = url.lastIndexOf(':');
         String host = url.substring(url.indexOf("//") + 2, colon).replaceAll("[\\[\\]]", "");
         if (host.isEmpty())
-            host = authenticates(config, securedAs) ? "0.0.0.0" : "127.0.0.1";
+            host = hasTls && authenticates(config, securedAs) ? "0.0.0.0" : "127.0.0.1";
         return new HttpEndpoint(hasTls, host, Integer.parseInt(url.substring(colon + 1)), securedAs);
     }
 

@@ -74,7 +74,7 @@ public final class HttpListener {
                 plugin -> new PluginAuthorizedApplication(application, plugin, loop,
                         endpoint.securedAs().name()))
                 .orElse(application);
-        BrowserGuard browsers = new BrowserGuard(node.config(), endpoint, isLoopback);
+        BrowserGuard browsers = new BrowserGuard(node.config(), endpoint);
         try {
             server.serve(new Applications(guarded, pages.apply(guarded),
                     new RecordCallAdmission(records, guarded, browsers), authorization,
@@ -105,7 +105,8 @@ public final class HttpListener {
         public CompletableFuture<AdmittedRequest> admit(RequestHead head, HttpRequest request,
                 Channel channel,
                 InetAddress client) throws HttpRefusal {
-            RequestLogin login = new RequestLogin(security, authorization, channel, client,
+            RequestLogin login = new RequestLogin(security, authorization, channel,
+                    PasswordGuesses.Source.of(client, head.headers()),
                     request.headers().get(HttpHeaderNames.AUTHORIZATION));
             if (forRecords.records().serves(head))
                 return forRecords.admit(head, login);

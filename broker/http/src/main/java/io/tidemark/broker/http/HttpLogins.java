@@ -7,6 +7,7 @@ import io.netty.util.AttributeKey;
 import io.tidemark.broker.authentication.ListenerAuthentication;
 import io.tidemark.broker.http.CredentialCheck.Denied;
 import io.tidemark.broker.http.CredentialCheck.Verified;
+import io.tidemark.broker.http.PasswordGuesses.Source;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.sasl.LoginOrigin;
 import io.tidemark.common.sasl.LoginThreads;
@@ -72,7 +73,8 @@ final class HttpLogins {
      * @param isProven whether the client has logged in with this header before, so that it is no guess
      */
     CompletableFuture<KafkaPrincipal> authenticate(@Nullable String header, boolean isProven, Channel channel,
-            InetAddress client) {
+            Source source) {
+        InetAddress client = source.address();
         if (header == null) {
             node.logRefusal("no login", client, "it sent neither a password nor a token");
             return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.UNAUTHORIZED,
@@ -85,14 +87,14 @@ final class HttpLogins {
         channel.attr(PROVEN).set(null);
         // Before the cache, whose answer would tell a right guess from a wrong one.
         Optional<String> user = CredentialCheck.userOf(header);
-        if (user.isPresent() && !guesses.tryAdd(client, user.get(), guess)) {
+        if (user.isPresent() && !guesses.tryAdd(source, user.get(), guess)) {
             node.logRefusal("too many attempts", client,
                     "it has sent too many wrong passwords, the last one for User:" + user.get());
             return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.TOO_MANY_REQUESTS,
-                    "Too many wrong passwords from this address; try again in five minutes."));
+                    "Too many wrong passwords for this user from this address; try again in five minutes."));
         }
         return check(header, channel, client).thenApply(principal -> {
-            user.ifPresent(name -> guesses.remove(client, name, guess));
+            user.ifPresent(name -> guesses.onRight(source, name, guess));
             channel.attr(PROVEN).set(guess);
             return principal;
         });

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.tidemark.broker.authentication.ListenerAuthentication;
+import io.tidemark.broker.http.PasswordGuesses.Source;
 import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.port.Shard;
@@ -69,12 +70,13 @@ final class HttpSecurity {
 
     /** Returns who has sent a request. Completes on the event loop, or fails with an {@link HttpRefusal}. */
     CompletableFuture<KafkaPrincipal> authenticate(@Nullable String header, boolean isProven, Channel channel,
-            InetAddress client) {
+            Source source) {
+        InetAddress client = source.address();
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls == null && requiresCertificate())
             return forbid(client, "client certificates are required; begin http.listener with https://");
         if (logins != null)
-            return logins.authenticate(header, isProven, channel, client);
+            return logins.authenticate(header, isProven, channel, source);
         Optional<PrincipalPlugin> plugin = node.security().authentication()
                 .principalPlugin(endpoint.securedAs().name());
         if (plugin.isPresent())

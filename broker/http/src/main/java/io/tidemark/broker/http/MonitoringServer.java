@@ -39,6 +39,7 @@ public final class MonitoringServer implements HttpConnection.Service {
     private static final Logger LOG = LoggerFactory.getLogger(MonitoringServer.class);
 
     private final Supplier<List<String>> notReadyBecause;
+    private final KnownHosts hosts;
     private final Clock clock;
     private final HttpServer server;
     private final BoundedPool readiness;
@@ -50,12 +51,13 @@ public final class MonitoringServer implements HttpConnection.Service {
      * @param notReadyBecause returns one sentence for each reason why the node cannot serve clients
      * @throws IOException if the address cannot be bound
      */
-    public MonitoringServer(InetSocketAddress address, HttpLimits limits,
+    public MonitoringServer(InetSocketAddress address, KnownHosts hosts, HttpLimits limits,
             Supplier<List<MetricSource>> sources,
             Supplier<List<String>> notReadyBecause, Clock clock) throws IOException {
         if (address.isUnresolved())
             throw new IOException("unknown host");
         this.notReadyBecause = notReadyBecause;
+        this.hosts = hosts;
         this.clock = clock;
         // An error here must not halt the node, which serves clients without metrics, too.
         FaultHandler faults = (message, cause) -> {
@@ -83,6 +85,7 @@ public final class MonitoringServer implements HttpConnection.Service {
     @Override
     public CompletableFuture<AdmittedRequest> admit(RequestHead head, HttpRequest request, Channel channel,
             InetAddress client) throws HttpRefusal {
+        hosts.check(head.headers());
         if (!request.method().equals(HttpMethod.GET))
             throw new HttpRefusal(HttpResponseStatus.METHOD_NOT_ALLOWED, "Only GET is supported.");
         try {

@@ -7,65 +7,122 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Limits how many different passwords an address may try, for one user and for all. A client that repeats an outdated
- * one locks nobody out, and one that guesses affects only its own address. Owned by the event loop.
+ * Limits how many different passwords may be tried for a user. A client that repeats an outdated one locks nobody out,
+ * and one that guesses affects only the users that it names, at its own address. Owned by the event loop.
+ *
+ * <p>Behind a proxy, many clients share an address. Anybody can write the headers in which a proxy names its client, so
+ * a name there counts only once the user has logged in with it. Then it has a limit of its own, which the guesses of
+ * others do not use up.
  */
 final class PasswordGuesses {
     static final int MAX_GUESSES = 10;
+
+    /** Beyond so many guesses from one address, each user has only {@link #MAX_EXCESS_GUESSES} there. */
     static final int MAX_PER_ADDRESS = 500;
+    static final int MAX_EXCESS_GUESSES = 3;
     static final long WINDOW_MS = 300_000;
+
     /** Far more than one address may add, so that none can push out its own. */
     private static final int MAX_REMEMBERED = 64 * MAX_PER_ADDRESS;
+    private static final int MAX_KNOWN_CLIENTS = 4_096;
 
-    /** Has the hash of the user's name, which may be long. */
-    private record Guesser(InetAddress address, ByteString user) {
-        static Guesser of(InetAddress address, String user) {
-            return new Guesser(address, TokenSecret.digest(user.getBytes(StandardCharsets.UTF_8)));
+    /**
+     * Where a login comes from.
+     *
+     * @param forwardedFor how the nearest proxy names its client; empty if it does not
+     */
+    record Source(InetAddress address, String forwardedFor) {
+        static Source of(InetAddress address, Map<String, String> headers) {
+            return new Source(address, Stream.of("forwarded", "x-forwarded-for")
+                    .map(name -> headers.getOrDefault(name, ""))
+                    .map(hops -> hops.substring(hops.lastIndexOf(',') + 1).strip())
+                    .filter(hop -> !hop.isEmpty()).collect(Collectors.joining(",")));
+        }
+    }
+
+    /** Has the hash of the names of the user and the proxy's client, which may be long. */
+    private record Guesser(InetAddress address, ByteString names) {
+        static Guesser of(InetAddress address, String forwardedFor, String user) {
+            return new Guesser(address,
+                    TokenSecret.digest((forwardedFor + "\0" + user).getBytes(StandardCharsets.UTF_8)));
         }
     }
 
     private record Guess(Guesser guesser, ByteString hash) {}
 
     private final Clock clock;
+
     /** The oldest first. */
     private final SequencedMap<Guess, Long> timesMs = new LinkedHashMap<>();
+
+    /** Those beyond the limit of their address, kept apart so that they push out none of the others. */
+    private final SequencedMap<Guess, Long> excessTimesMs = new LinkedHashMap<>();
     private final Map<Guesser, Integer> byGuesser = new HashMap<>();
     private final Map<InetAddress, Integer> byAddress = new HashMap<>();
+
+    /** The clients of proxies that have logged in, the least recent first. */
+    private final SequencedSet<Guesser> known = new LinkedHashSet<>();
 
     PasswordGuesses(Clock clock) {
         this.clock = clock;
     }
 
-    /** Counts a guess as wrong until it is removed; returns false if it may not be checked. */
-    boolean tryAdd(InetAddress address, String user, ByteString hash) {
+    /** Counts a guess as wrong until it is {@linkplain #onRight right}; returns false if it may not be checked. */
+    boolean tryAdd(Source source, String user, ByteString hash) {
         long nowMs = clock.monotonicMs();
-        while (timesMs.size() > MAX_REMEMBERED
-                || (!timesMs.isEmpty() && nowMs - timesMs.sequencedValues().getFirst() >= WINDOW_MS))
-            remove(timesMs.sequencedKeySet().getFirst());
-        Guess guess = new Guess(Guesser.of(address, user), hash);
-        if (timesMs.containsKey(guess))
+        expire(timesMs, nowMs);
+        expire(excessTimesMs, nowMs);
+        Guess guess = new Guess(guesser(source, user), hash);
+        if (timesMs.containsKey(guess) || excessTimesMs.containsKey(guess))
             return true;
-        if (byGuesser.getOrDefault(guess.guesser(), 0) >= MAX_GUESSES
-                || byAddress.getOrDefault(address, 0) >= MAX_PER_ADDRESS)
+        boolean isExcess = byAddress.getOrDefault(source.address(), 0) >= MAX_PER_ADDRESS;
+        if (byGuesser.getOrDefault(guess.guesser(), 0) >= (isExcess ? MAX_EXCESS_GUESSES : MAX_GUESSES))
             return false;
-        timesMs.put(guess, nowMs);
+        (isExcess ? excessTimesMs : timesMs).put(guess, nowMs);
         byGuesser.merge(guess.guesser(), 1, Integer::sum);
-        byAddress.merge(address, 1, Integer::sum);
+        if (!isExcess)
+            byAddress.merge(source.address(), 1, Integer::sum);
         return true;
     }
 
-    void remove(InetAddress address, String user, ByteString hash) {
-        remove(new Guess(Guesser.of(address, user), hash));
+    void onRight(Source source, String user, ByteString hash) {
+        remove(new Guess(guesser(source, user), hash));
+        if (source.forwardedFor().isEmpty())
+            return;
+        known.addLast(Guesser.of(source.address(), source.forwardedFor(), user));
+        if (known.size() > MAX_KNOWN_CLIENTS)
+            known.removeFirst();
+    }
+
+    private Guesser guesser(Source source, String user) {
+        Guesser named = Guesser.of(source.address(), source.forwardedFor(), user);
+        return source.forwardedFor().isEmpty() || known.contains(named) ? named
+                : Guesser.of(source.address(), "", user);
+    }
+
+    private void expire(SequencedMap<Guess, Long> guesses, long nowMs) {
+        while (guesses.size() > MAX_REMEMBERED
+                || (!guesses.isEmpty() && nowMs - guesses.sequencedValues().getFirst() >= WINDOW_MS))
+            remove(guesses.sequencedKeySet().getFirst());
     }
 
     private void remove(Guess guess) {
-        if (timesMs.remove(guess) == null)
+        if (timesMs.remove(guess) != null)
+            decrement(byAddress, guess.guesser().address());
+        else if (excessTimesMs.remove(guess) == null)
             return;
-        byGuesser.computeIfPresent(guess.guesser(), (_, count) -> count == 1 ? null : count - 1);
-        byAddress.computeIfPresent(guess.guesser().address(), (_, count) -> count == 1 ? null : count - 1);
+        decrement(byGuesser, guess.guesser());
+    }
+
+    private static <K> void decrement(Map<K, Integer> counts, K key) {
+        counts.computeIfPresent(key, (_, count) -> count == 1 ? null : count - 1);
     }
 }

@@ -8,10 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Reduces a connection's input to its request line, once the headers have ended. Probes that are written with echo and
- * netcat end their lines with a bare LF, or their headers by closing their output, and the decoder would refuse both.
+ * Reduces a connection's input to its request line and Host, once the headers have ended. Probes that are written with
+ * echo and netcat end their lines with a bare LF, or their headers by closing their output, and the decoder would refuse both.
  */
 final class RequestLineFilter extends ByteToMessageDecoder {
+    private static final String HOST = "Host:";
+
     /** The bytes before this index contain no end of the headers. */
     private int scanned;
     private boolean isDone;
@@ -39,8 +41,15 @@ final class RequestLineFilter extends ByteToMessageDecoder {
         String head = input.readString(input.readableBytes(), StandardCharsets.ISO_8859_1).stripLeading();
         if (!isDone && head.contains("\n"))
             out.add(Unpooled.copiedBuffer(
-                    head.lines().findFirst().orElseThrow().strip() + "\r\nHost: node\r\n\r\n",
+                    head.lines().findFirst().orElseThrow().strip() + "\r\nHost: " + host(head) + "\r\n\r\n",
                     StandardCharsets.ISO_8859_1));
         isDone = true;
+    }
+
+    /** Only probes leave the header out. */
+    private static String host(String head) {
+        return head.lines().skip(1).takeWhile(line -> !line.isEmpty())
+                .filter(line -> line.regionMatches(true, 0, HOST, 0, HOST.length())).findFirst()
+                .map(line -> line.substring(HOST.length()).strip()).orElse("node");
     }
 }

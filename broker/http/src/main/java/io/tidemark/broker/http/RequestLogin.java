@@ -2,7 +2,7 @@ package io.tidemark.broker.http;
 
 import io.netty.channel.Channel;
 import io.tidemark.broker.access.Authorization;
-import java.net.InetAddress;
+import io.tidemark.broker.http.PasswordGuesses.Source;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -15,15 +15,15 @@ public final class RequestLogin {
     private final HttpSecurity security;
     private final Authorization authorization;
     private final Channel channel;
-    private final InetAddress client;
+    private final Source source;
     private final @Nullable String header;
 
-    RequestLogin(HttpSecurity security, Authorization authorization, Channel channel, InetAddress client,
+    RequestLogin(HttpSecurity security, Authorization authorization, Channel channel, Source source,
             @Nullable String header) {
         this.security = security;
         this.authorization = authorization;
         this.channel = channel;
-        this.client = client;
+        this.source = source;
         this.header = header;
     }
 
@@ -51,8 +51,8 @@ public final class RequestLogin {
     }
 
     private CompletableFuture<HttpCaller> authenticate(@Nullable String credentials, boolean isProven) {
-        return security.authenticate(credentials, isProven, channel, client)
-                .thenApply(principal -> new AuthorizedCaller(principal, client, authorization));
+        return security.authenticate(credentials, isProven, channel, source)
+                .thenApply(principal -> new AuthorizedCaller(principal, source.address(), authorization));
     }
 
     public Executor loop() {

@@ -50,6 +50,12 @@ class HttpEndpointTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"BROKERS:SASL_SSL", "BROKERS:SASL_PLAINTEXT"})
+    void withoutAHostPasswordsInTheClearStayOnLoopback(String protocols) throws Exception {
+        assertThat(endpoint(protocols, "http://:8081", "").host()).isEqualTo("127.0.0.1");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"http://0.0.0.0:8081", "https://kafka-1:443", "http://[::1]:8081"})
     void aGivenHostIsKept(String url) throws Exception {
         assertThat(endpoint("BROKERS:PLAINTEXT", url, "")).hasToString(url);

@@ -3,6 +3,7 @@ package io.tidemark.broker.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.metrics.ValuesUnavailableException;
 import io.tidemark.common.system.SystemClock;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the responses, and that clients which are slow, silent or many do not keep others from theirs. */
@@ -60,7 +62,9 @@ class MonitoringServerTest {
     }
 
     private MonitoringServer start(int port, HttpLimits limits) throws IOException {
-        return new MonitoringServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), limits,
+        return new MonitoringServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+                new KnownHosts(NodeConfigs.of("listeners=PLAINTEXT://kafka.example:9092,CONTROLLER://:9093",
+ "http.allowed.hosts=proxy.example"), "127.0.0.1"), limits,
                 () -> sources, () -> readiness.get(), SystemClock.INSTANCE);
     }
 
@@ -321,6 +325,14 @@ class MonitoringServerTest {
     void clientsThatKeepTheirConnectionsOpenUseUpNone() throws IOException {
         for (int i = 0; i < 2 * MAX_CONNECTIONS; i++)
             assertThat(new RawHttpClient(connect("")).get("/health/live").status()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"page.example:9404,403", "10.1.0.7:9404,200", "tidemark-1:9404,200", "kafka.example:9404,200",
+        "proxy.example,200", "tidemark-0.tidemark-nodes.prod.svc:9404,200"})
+    void onlyTheNamesOfTheNodeGetMetrics(String host, int status) throws IOException {
+        assertThat(new RawHttpClient(connect("GET /metrics HTTP/1.1\r\nhost: " + host + "\r\n\r\n")).read()
+                .status()).isEqualTo(status);
     }
 
     @Test

@@ -3,8 +3,10 @@ package io.tidemark.broker.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.tidemark.broker.http.PasswordGuesses.Source;
 import io.tidemark.sim.SimulatedClock;
 import java.net.InetAddress;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +15,7 @@ class PasswordGuessesTest {
     private final PasswordGuesses guesses = new PasswordGuesses(clock);
 
     private boolean guess(String address, Object password) {
-        return guesses.tryAdd(InetAddress.ofLiteral(address), "ann",
+        return guesses.tryAdd(from(address), "ann",
                 ByteString.copyFromUtf8(password.toString()));
     }
 
@@ -36,24 +38,44 @@ class PasswordGuessesTest {
     }
 
     @Test
-    void guessesForOtherNamesAreLimitedAndLiftNoLockout() {
+    void guessesForOtherNamesLiftNoLockoutAndLeaveOtherUsersAFewAttempts() {
         for (int i = 0; i < PasswordGuesses.MAX_GUESSES; i++)
             guess("192.0.2.1", i);
-
-        long checked = IntStream.range(0, 40_000).filter(
-                each -> guesses.tryAdd(InetAddress.ofLiteral("192.0.2.1"), "user" + each, ByteString.EMPTY))
-                .count();
+        for (int i = 0; i < 40_000; i++)
+            guesses.tryAdd(from("192.0.2.1"), "user" + i, ByteString.EMPTY);
 
         assertThat(guess("192.0.2.1", "next")).isFalse();
-        assertThat(checked).isEqualTo(PasswordGuesses.MAX_PER_ADDRESS - PasswordGuesses.MAX_GUESSES);
+        assertThat(IntStream.range(0, 100)
+                .filter(each -> guesses.tryAdd(from("192.0.2.1"), "shop", ByteString.copyFromUtf8("" + each))))
+                .hasSize(PasswordGuesses.MAX_EXCESS_GUESSES);
         assertThat(guess("192.0.2.2", "next")).isTrue();
+    }
+
+    @Test
+    void onlyAClientOfAProxyThatHasLoggedInHasALimitOfItsOwn() {
+        ByteString right = ByteString.copyFromUtf8("right");
+        guesses.onRight(behindProxy("198.51.100.1"), "ann", right);
+
+        assertThat(IntStream.range(0, 100).filter(each -> guesses
+                .tryAdd(behindProxy("198.51.100.1, 203.0.113." + each), "ann", ByteString.copyFromUtf8("" + each))))
+                .hasSize(PasswordGuesses.MAX_GUESSES);
+        assertThat(guesses.tryAdd(behindProxy("203.0.113.1"), "ann", right)).isFalse();
+        assertThat(guesses.tryAdd(behindProxy("198.51.100.1"), "ann", right)).isTrue();
+    }
+
+    private static Source from(String address) {
+        return Source.of(InetAddress.ofLiteral(address), Map.of());
+    }
+
+    private static Source behindProxy(String hops) {
+        return Source.of(InetAddress.ofLiteral("192.0.2.1"), Map.of("x-forwarded-for", hops));
     }
 
     @Test
     void rightPasswordsDoNotCount() {
         for (int i = 0; i < 1_000; i++) {
             assertThat(guess("192.0.2.1", i)).isTrue();
-            guesses.remove(InetAddress.ofLiteral("192.0.2.1"), "ann", ByteString.copyFromUtf8("" + i));
+            guesses.onRight(from("192.0.2.1"), "ann", ByteString.copyFromUtf8("" + i));
         }
     }
 }

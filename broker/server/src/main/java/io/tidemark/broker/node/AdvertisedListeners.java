@@ -3,8 +3,6 @@ package io.tidemark.broker.node;
 import io.tidemark.broker.net.ClientListener;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,17 +26,9 @@ final class AdvertisedListeners {
         String first = config.listeners().interBroker();
         return config.listeners().advertised().stream()
                 .map(each -> new Listener(each.name(), each.protocol(),
-                        each.isWildcard() ? hostName() : each.host(),
+                        each.advertisedHost(),
                         each.port() == 0 ? ports.getOrDefault(each.name(), 0) : each.port()))
                 .sorted(Comparator.comparing((Listener each) -> !each.name().equals(first)))
                 .toList();
-    }
-
-    private static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getCanonicalHostName();
-        } catch (UnknownHostException nameless) {
-            return InetAddress.getLoopbackAddress().getHostName();
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.http.KnownHosts;
 import io.tidemark.broker.http.MonitoringServer;
 import io.tidemark.broker.metrics.ProcessMetrics;
 import io.tidemark.common.config.NodeConfig;
@@ -45,7 +46,7 @@ final class NodeMonitoring {
         try {
             server = new MonitoringServer(
                     new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1))),
-                    MonitoringServer.LIMITS, this::metrics, this::notReadyBecause, clock);
+                    new KnownHosts(config, host), MonitoringServer.LIMITS, this::metrics, this::notReadyBecause, clock);
             LOG.info("Serving metrics and health checks on {}", address);
         } catch (IOException e) {
             LOG.error("Failed to bind metrics.listener {}, so metrics are disabled: {}", address,

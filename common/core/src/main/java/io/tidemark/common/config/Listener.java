@@ -1,5 +1,7 @@
 package io.tidemark.common.config;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /**
@@ -21,6 +23,15 @@ public record Listener(String name, SecurityProtocol protocol, String host, int 
     /** Whether the host stands for all addresses of the machine. */
     public boolean isWildcard() {
         return host.isEmpty() || host.equals("0.0.0.0") || host.equals("::");
+    }
+
+    /** The host by which others reach it: the machine's name in place of a wildcard. May block. */
+    public String advertisedHost() {
+        try {
+            return isWildcard() ? InetAddress.getLocalHost().getCanonicalHostName() : host;
+        } catch (UnknownHostException nameless) {
+            return InetAddress.getLoopbackAddress().getHostName();
+        }
     }
 
     /** The form that a node's file uses. */

@@ -1,5 +1,6 @@
 package io.tidemark.deploy.container;
 
+import io.tidemark.broker.http.KnownHosts;
 import io.tidemark.broker.http.MonitoringServer;
 import io.tidemark.cli.PrivateFiles;
 import io.tidemark.common.admin.CommandException;
@@ -105,18 +106,18 @@ public final class ContainerNode {
     }
 
     /** Answers the image's health check, whatever listeners the node has, and prints what Kafka's tools wait for. */
-    public void onServing(int nodeId, Supplier<List<String>> notReadyBecause, PrintWriter out) {
+    public void onServing(NodeConfig config, Supplier<List<String>> notReadyBecause, PrintWriter out) {
         try {
             MonitoringServer server = new MonitoringServer(
                     new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
-                    MonitoringServer.LIMITS, List::of, notReadyBecause, SystemClock.INSTANCE);
+                    new KnownHosts(config, "127.0.0.1"), MonitoringServer.LIMITS, List::of, notReadyBecause, SystemClock.INSTANCE);
             Path directory = Path.of(Files.isWritable(Path.of("/tmp")) ? "/tmp" : "/dev/shm");
             Files.writeString(directory.resolve(PORT_FILE), server.port() + "\n");
         } catch (IOException e) {
             LOG.warn("Failed to set up the container's health check, which will ask port 9092: {}",
                     e.toString());
         }
-        out.println("[BrokerLifecycleManager id=" + nodeId + "] Transitioning from RECOVERY to RUNNING.");
-        out.println("[KafkaRaftServer nodeId=" + nodeId + "] Kafka Server started");
+        out.println("[BrokerLifecycleManager id=" + config.nodeId() + "] Transitioning from RECOVERY to RUNNING.");
+        out.println("[KafkaRaftServer nodeId=" + config.nodeId() + "] Kafka Server started");
     }
 }

@@ -71,7 +71,7 @@ public final class NodeProcess {
         try {
             out.println(node.start());
             if (container != null)
-                container.onServing(config.nodeId(), node::notReadyBecause, out);
+                container.onServing(config, node::notReadyBecause, out);
             out.flush();
             probeNativeCalls(config);
             mayEnd.await();

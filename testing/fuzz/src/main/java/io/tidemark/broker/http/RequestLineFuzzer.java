@@ -28,7 +28,7 @@ public final class RequestLineFuzzer implements FuzzTarget {
         String passed = filter(sent, pieceBytes);
         if (passed.isEmpty())
             return false;
-        assertThat(passed).matches("[^\r\n]+\r\nHost: node\r\n\r\n");
+        assertThat(passed).matches("[^\r\n]+\r\nHost: [^\r\n]*\r\n\r\n");
         assertThat(new String(sent, ISO_8859_1).stripLeading())
                 .startsWith(passed.lines().findFirst().orElseThrow());
         return true;

@@ -193,7 +193,7 @@ public final class ListenerKeys {
             .matching("http://HOST:PORT or https://HOST:PORT", text -> text.isEmpty() || isUrl(text.get()))
             .own().served()
             .doc("Where a broker serves the schema registry and the console, such as `http://:8081`. Without a host it binds to "
-                    + "127.0.0.1, or to all addresses if clients must log in. Without it, it serves none.");
+                    + "127.0.0.1, or to all addresses if it has TLS and clients must log in. Without it, it serves none.");
     public static final ConfigKey<Optional<String>> HTTP_SECURITY_LISTENER_NAME = TABLE
             .optional("http.security.listener.name", ValueType.TEXT).own().served()
             .doc("The listener whose logins and TLS settings apply to `http.listener`. By default, the first of "
@@ -203,7 +203,7 @@ public final class ListenerKeys {
             .matching("host names without ports",
                     hosts -> hosts.stream().allMatch(each -> each.matches("[\\w.-]+")))
             .own().served()
-            .doc("Further names of `http.listener`, such as that of a proxy, which its checks of the headers Host "
+            .doc("Further names of `http.listener` and `metrics.listener`, such as that of a proxy, which the checks of the headers Host "
                     + "and Origin accept.");
     public static final ConfigKey<String> CONTROLLER_LISTENER_TLS = TABLE
             .text("controller.listener.tls", "required").oneOf("required", "preferred", "accepted").own()

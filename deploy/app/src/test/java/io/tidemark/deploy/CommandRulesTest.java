@@ -23,7 +23,7 @@ class CommandRulesTest {
             "add", "append", "remove", "replace", "drain", "uncordon", "unregister", "elect", "run", "cancel",
             "upgrade",
             "downgrade", "init", "renew", "set-password", "register", "import", "config", "pause", "abort",
-            "move");
+            "move", "disconnect");
 
     /** Commands that change something and have no {@code --dry-run}, each with the reason. */
     private static final Map<String, String> WITHOUT_DRY_RUN = Map.of( //

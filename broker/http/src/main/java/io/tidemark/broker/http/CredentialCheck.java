@@ -9,6 +9,7 @@ import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.metadata.image.ScramKey;
 import io.tidemark.common.metadata.record.ScramCredentialChanged;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.sasl.LoginAccount;
 import io.tidemark.common.sasl.LoginOrigin;
 import io.tidemark.common.sasl.LoginProgress;
 import io.tidemark.common.sasl.SaslMechanism;
@@ -49,7 +50,7 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
     sealed interface Result {}
 
     /** @param isCurrent cheaply tells whether another check would have the same result */
-    record Verified(KafkaPrincipal user, BooleanSupplier isCurrent) implements Result {}
+    record Verified(KafkaPrincipal user, LoginAccount account, BooleanSupplier isCurrent) implements Result {}
 
     /** The fields are those of {@link Objection}. */
     record Denied(String kind, String sentence) implements Result {}
@@ -72,8 +73,8 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
     }
 
     private static Result onlyWhile(Result result, BooleanSupplier condition) {
-        return result instanceof Verified(KafkaPrincipal user, BooleanSupplier isCurrent)
-                ? new Verified(user, () -> condition.getAsBoolean() && isCurrent.getAsBoolean())
+        return result instanceof Verified(KafkaPrincipal user, LoginAccount account, BooleanSupplier isCurrent)
+                ? new Verified(user, account, () -> condition.getAsBoolean() && isCurrent.getAsBoolean())
                 : result;
     }
 
@@ -120,7 +121,7 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
         if (mechanism.hasPlugin())
             return Optional.of(exchange(mechanism, hash, key, password));
         return Optional.ofNullable(access.get().credential(key)).map(stored -> matches(hash, stored, password)
-                ? new Verified(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, key.user()),
+                ? new Verified(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, key.user()), new LoginAccount.ScramUser(key),
                         () -> Objects.equals(stored, access.get().credential(key)))
                 : new Denied("wrong password", "User:" + key.user() + " sent a wrong password"));
     }
@@ -141,7 +142,7 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
             LoginProgress progress = login.evaluate(client.evaluateChallenge(new byte[0]));
             if (progress instanceof LoginProgress.Challenge(SaslToken token))
                 progress = login.evaluate(client.evaluateChallenge(token.bytes()));
-            return onlyWhile(result(mechanism, progress),
+            return onlyWhile(result(mechanism, login, progress),
                     () -> Objects.equals(stored, access.get().credential(key)));
         } catch (GeneralSecurityException | SaslException e) {
             return new Denied("failed login", "failed to check its password: " + e.getMessage());
@@ -174,25 +175,25 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
         // OAUTHBEARER refuses a token only after the client has acknowledged the error.
         if (progress instanceof LoginProgress.Challenge)
             progress = login.evaluate(new byte[] {1});
-        return result(mechanism, progress);
+        return result(mechanism, login, progress);
     }
 
-    private Result result(ServerMechanism mechanism, LoginProgress progress) {
+    private Result result(ServerMechanism mechanism, ServerLogin login, LoginProgress progress) {
         return switch (progress) {
             case LoginProgress.Complete complete -> complete.expiresAtMs().isEmpty() && !mechanism.hasPlugin()
-                    ? new Verified(complete.principal(), () -> true)
-                    : untilExpiry(complete.principal(), complete.expiresAtMs().orElse(Long.MAX_VALUE));
+                    ? new Verified(complete.principal(), login.account(), () -> true)
+                    : untilExpiry(complete.principal(), login.account(), complete.expiresAtMs().orElse(Long.MAX_VALUE));
             case LoginProgress.Refused refused ->
                 new Denied(refused.objection().kind(), refused.objection().sentence());
             case LoginProgress.Challenge _ -> MALFORMED;
         };
     }
 
-    private Result untilExpiry(KafkaPrincipal user, long expiresAtMs) {
+    private Result untilExpiry(KafkaPrincipal user, LoginAccount account, long expiresAtMs) {
         long recheckMs = clock.monotonicMs() + RECHECK_MS;
         BooleanSupplier isCurrent = () -> clock.wallMs() <= expiresAtMs
                 && clock.monotonicMs() < recheckMs;
-        return isCurrent.getAsBoolean() ? new Verified(user, isCurrent)
+        return isCurrent.getAsBoolean() ? new Verified(user, account, isCurrent)
                 : new Denied("expired", "the credentials of " + AccessSettings.plain(user) + " have expired");
     }
 }

@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.tidemark.broker.access.Authorization;
+import io.tidemark.broker.net.OpenConnection;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.system.BoundedPool;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -139,6 +141,11 @@ public final class HttpListener {
     /** Returns the endpoint, with the actual port if the configured one is 0. */
     public HttpEndpoint endpoint() {
         return endpoint;
+    }
+
+    /** Returns the connections on which a request has been authenticated. Safe on any thread. */
+    public Stream<OpenConnection> openConnections() {
+        return server.openConnections();
     }
 
     /** Returns the listener's metrics. Safe on any thread. */

@@ -24,7 +24,6 @@ import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +46,7 @@ final class HttpLogins {
     private final PasswordGuesses guesses;
     /** The least recently used first. */
     private final SequencedMap<ByteString, Verified> cache = new LinkedHashMap<>();
-    private final Map<ByteString, CompletableFuture<KafkaPrincipal>> checks = new HashMap<>();
+    private final Map<ByteString, CompletableFuture<Verified>> checks = new HashMap<>();
     private final Map<InetAddress, Integer> checksByAddress = new HashMap<>();
 
     HttpLogins(HttpEnvironment node, ListenerAuthentication listener, Shard loop, Executor pool) {
@@ -72,7 +71,7 @@ final class HttpLogins {
      *
      * @param isProven whether the client has logged in with this header before, so that it is no guess
      */
-    CompletableFuture<KafkaPrincipal> authenticate(@Nullable String header, boolean isProven, Channel channel,
+    CompletableFuture<HttpUser> authenticate(@Nullable String header, boolean isProven, Channel channel,
             Source source) {
         InetAddress client = source.address();
         if (header == null) {
@@ -93,14 +92,19 @@ final class HttpLogins {
             return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.TOO_MANY_REQUESTS,
                     "Too many wrong passwords for this user from this address; try again in five minutes."));
         }
-        return check(header, channel, client).thenApply(principal -> {
+        return check(header, channel, client).thenApply(verified -> {
             user.ifPresent(name -> guesses.onRight(source, name, guess));
             channel.attr(PROVEN).set(guess);
-            return principal;
+            return verified;
         });
     }
 
-    private CompletableFuture<KafkaPrincipal> check(String header, Channel channel, InetAddress client) {
+    private CompletableFuture<HttpUser> check(String header, Channel channel, InetAddress client) {
+        return verify(header, channel, client).thenApply(verified -> new HttpUser(channel, client, verified.user(),
+                () -> listener.isRevoked(verified.account())));
+    }
+
+    private CompletableFuture<Verified> verify(String header, Channel channel, InetAddress client) {
         // A principal builder may also use the address and the certificate.
         String scope = listener.mechanisms().hasPlugin() ? channel.id().asLongText() : "";
         ByteString key = TokenSecret.digest((salt + scope + " " + header).getBytes(StandardCharsets.UTF_8));
@@ -111,11 +115,11 @@ final class HttpLogins {
                 _ -> new LoginAttempt(key, client, LoginOrigin.of(channel)).begin(header));
     }
 
-    private KafkaPrincipal remember(ByteString key, Verified verified) {
+    private Verified remember(ByteString key, Verified verified) {
         cache.putLast(key, verified);
         if (cache.size() > MAX_CACHED)
             cache.pollFirstEntry();
-        return verified.user();
+        return verified;
     }
 
     /** One check of credentials that are not cached. It always ends in a later task. */
@@ -123,7 +127,7 @@ final class HttpLogins {
         private final ByteString key;
         private final InetAddress client;
         private final CredentialCheck credentials;
-        private final CompletableFuture<KafkaPrincipal> principal = new CompletableFuture<>();
+        private final CompletableFuture<Verified> outcome = new CompletableFuture<>();
 
         LoginAttempt(ByteString key, InetAddress client, LoginOrigin origin) {
             this.key = key;
@@ -131,11 +135,11 @@ final class HttpLogins {
             credentials = new CredentialCheck(listener, node.access(), node.clock(), origin);
         }
 
-        CompletableFuture<KafkaPrincipal> begin(String header) {
+        CompletableFuture<Verified> begin(String header) {
             if (checksByAddress.merge(client, 1, Integer::sum) > MAX_CHECKS_PER_ADDRESS || !trySubmit(header))
                 refuse(new Denied("overload", "too many concurrent authentications"),
                         HttpResponseStatus.TOO_MANY_REQUESTS, "Too many logins are in progress; try again.");
-            return principal;
+            return outcome;
         }
 
         private boolean trySubmit(String header) {
@@ -162,7 +166,7 @@ final class HttpLogins {
             switch (result) {
                 case Verified verified -> {
                     end();
-                    principal.complete(remember(key, verified));
+                    outcome.complete(remember(key, verified));
                 }
                 case Denied denied -> refuse(denied, HttpResponseStatus.UNAUTHORIZED,
                         "The credentials are not valid; the node's log has the reason.");
@@ -173,7 +177,7 @@ final class HttpLogins {
             node.logRefusal(denied.kind(), client, denied.sentence());
             loop.schedule(listener.failureDelayMs(), () -> {
                 end();
-                principal.completeExceptionally(new HttpRefusal(status, message));
+                outcome.completeExceptionally(new HttpRefusal(status, message));
             });
         }
 

@@ -69,7 +69,7 @@ final class HttpSecurity {
     }
 
     /** Returns who has sent a request. Completes on the event loop, or fails with an {@link HttpRefusal}. */
-    CompletableFuture<KafkaPrincipal> authenticate(@Nullable String header, boolean isProven, Channel channel,
+    CompletableFuture<HttpUser> authenticate(@Nullable String header, boolean isProven, Channel channel,
             Source source) {
         InetAddress client = source.address();
         SslHandler tls = channel.pipeline().get(SslHandler.class);
@@ -77,6 +77,12 @@ final class HttpSecurity {
             return forbid(client, "client certificates are required; begin http.listener with https://");
         if (logins != null)
             return logins.authenticate(header, isProven, channel, source);
+        return withoutLogin(tls, channel, client)
+                .thenApply(principal -> HttpUser.withoutAccount(channel, client, principal));
+    }
+
+    private CompletableFuture<KafkaPrincipal> withoutLogin(@Nullable SslHandler tls, Channel channel,
+            InetAddress client) {
         Optional<PrincipalPlugin> plugin = node.security().authentication()
                 .principalPlugin(endpoint.securedAs().name());
         if (plugin.isPresent())
@@ -113,7 +119,7 @@ final class HttpSecurity {
         return tls != null && tls.requiresCertificate();
     }
 
-    private CompletableFuture<KafkaPrincipal> forbid(InetAddress client, String reason) {
+    private <T> CompletableFuture<T> forbid(InetAddress client, String reason) {
         node.logRefusal(reason, client, reason);
         return CompletableFuture
                 .failedFuture(new HttpRefusal(HttpResponseStatus.FORBIDDEN,

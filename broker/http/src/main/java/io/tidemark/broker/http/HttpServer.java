@@ -13,6 +13,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.tidemark.broker.net.ClientListener;
+import io.tidemark.broker.net.OpenConnection;
 import io.tidemark.broker.net.ReservedAddress;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.metrics.MetricFamily;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,6 +145,11 @@ final class HttpServer implements MetricSource {
         if (node != null)
             node.quota().closed(HttpEndpoint.NAME, client);
         open.decrementAndGet();
+    }
+
+    /** Safe on any thread. */
+    Stream<OpenConnection> openConnections() {
+        return connections.stream().flatMap(each -> HttpUser.of(each).stream());
     }
 
     void replied(int status) {

@@ -1,6 +1,7 @@
 package io.tidemark.broker.http;
 
 import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.tidemark.broker.access.Authorization;
 import io.tidemark.broker.http.PasswordGuesses.Source;
 import java.util.concurrent.CompletableFuture;
@@ -51,8 +52,9 @@ public final class RequestLogin {
     }
 
     private CompletableFuture<HttpCaller> authenticate(@Nullable String credentials, boolean isProven) {
-        return security.authenticate(credentials, isProven, channel, source)
-                .thenApply(principal -> new AuthorizedCaller(principal, source.address(), authorization));
+        return security.authenticate(credentials, isProven, channel, source).thenCompose(user -> user.tryAttach()
+                ? CompletableFuture.completedFuture(new AuthorizedCaller(user.principal(), source.address(), authorization))
+                : CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.UNAUTHORIZED, "The user has been removed.")));
     }
 
     public Executor loop() {

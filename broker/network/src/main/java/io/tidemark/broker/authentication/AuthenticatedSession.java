@@ -1,6 +1,7 @@
 package io.tidemark.broker.authentication;
 
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.sasl.LoginAccount;
 import io.tidemark.common.sasl.ServerMechanism;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +13,8 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
  * @param mechanism that it has logged in by
  * @param endNanos when it ends, by the monotonic clock; empty if it never does
  */
-record AuthenticatedSession(KafkaPrincipal principal, ServerMechanism mechanism, OptionalLong endNanos) {
+record AuthenticatedSession(KafkaPrincipal principal, ServerMechanism mechanism, LoginAccount account,
+        OptionalLong endNanos) {
     /** A lifetime that stands for no end in the response to the client. */
     static final long UNLIMITED_MS = 0;
 

@@ -5,6 +5,7 @@ import io.tidemark.broker.authentication.AuthenticationStep.PassOn;
 import io.tidemark.broker.authentication.AuthenticationStep.Refuse;
 import io.tidemark.broker.authentication.AuthenticationStep.Respond;
 import io.tidemark.common.access.AccessSettings;
+import io.tidemark.common.sasl.LoginAccount;
 import io.tidemark.common.sasl.LoginOrigin;
 import io.tidemark.common.sasl.LoginProgress;
 import io.tidemark.common.sasl.Objection;
@@ -88,6 +89,13 @@ public final class ConnectionAuthentication {
     public Optional<KafkaPrincipal> principal() {
         return state instanceof State.Authenticated(AuthenticatedSession session)
                 ? Optional.of(session.principal())
+                : Optional.empty();
+    }
+
+    /** Returns what the client has logged in with, once it is authenticated. */
+    public Optional<LoginAccount> account() {
+        return state instanceof State.Authenticated(AuthenticatedSession session)
+                ? Optional.of(session.account())
                 : Optional.empty();
     }
 
@@ -198,7 +206,7 @@ public final class ConnectionAuthentication {
         return switch (progress) {
             case LoginProgress.Challenge(SaslToken token) ->
                 new Respond(new SaslAuthenticateResponseData().setAuthBytes(token.bytes()));
-            case LoginProgress.Complete complete -> complete(login.mechanism(), complete);
+            case LoginProgress.Complete complete -> complete(login.mechanism(), login.login().account(), complete);
             case LoginProgress.Refused(Optional<String> message, Objection objection) ->
                 refuseLogin(message.orElse("Authentication failed during "
                         + (previous.isEmpty() ? "authentication" : "re-authentication")
@@ -207,7 +215,7 @@ public final class ConnectionAuthentication {
         };
     }
 
-    private AuthenticationStep complete(ServerMechanism mechanism, LoginProgress.Complete complete) {
+    private AuthenticationStep complete(ServerMechanism mechanism, LoginAccount account, LoginProgress.Complete complete) {
         KafkaPrincipal principal = AccessSettings.plain(complete.principal());
         if (complete.expiresAtMs().isPresent()
                 && complete.expiresAtMs().getAsLong() < listener.clock().wallMs())
@@ -226,7 +234,7 @@ public final class ConnectionAuthentication {
         OptionalLong endNanos = lifetimeMs.isEmpty() ? OptionalLong.empty()
                 : OptionalLong.of(listener.clock().monotonicNanos()
                         + TimeUnit.MILLISECONDS.toNanos(lifetimeMs.getAsLong()));
-        state = new State.Authenticated(new AuthenticatedSession(complete.principal(), mechanism, endNanos));
+        state = new State.Authenticated(new AuthenticatedSession(complete.principal(), mechanism, account, endNanos));
         return new Respond(new SaslAuthenticateResponseData().setAuthBytes(complete.token().bytes())
                 .setSessionLifetimeMs(lifetimeMs.orElse(AuthenticatedSession.UNLIMITED_MS)));
     }

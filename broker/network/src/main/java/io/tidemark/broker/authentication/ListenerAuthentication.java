@@ -6,6 +6,7 @@ import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.sasl.LoginAccount;
 import io.tidemark.common.sasl.ServerMechanisms;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -62,6 +63,11 @@ public final class ListenerAuthentication implements AutoCloseable {
 
     public ServerMechanisms mechanisms() {
         return mechanisms.get();
+    }
+
+    /** Returns whether an account that a client has logged in with has been removed since. */
+    public boolean isRevoked(LoginAccount account) {
+        return !account.exists(access.get(), mechanisms.get());
     }
 
     /** The bytes of one request before the client is authenticated ({@code sasl.server.max.receive.size}). */

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed close closes the channel, which is handled.
-public final class ClientConnection extends ChannelInboundHandlerAdapter {
+public final class ClientConnection extends ChannelInboundHandlerAdapter implements OpenConnection {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
     /** Only moves forward. While DRAINING, the socket is closed, and the frames that arrived before are handled. */
@@ -128,13 +128,30 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Returns the client's address, or the loopback address after the connection has closed. */
+    @Override
     public InetAddress remoteAddress() {
         return identity.remoteAddress();
     }
 
     /** Returns the principal that the client is authenticated as; the anonymous one without authentication. */
+    @Override
     public KafkaPrincipal principal() {
         return identity.principal();
+    }
+
+    @Override
+    public String clientId() {
+        return activity.clientId();
+    }
+
+    @Override
+    public boolean isOpenedByBroker() {
+        return identity.isBroker() || identity.isDelegated();
+    }
+
+    @Override
+    public boolean isRevoked() {
+        return requests.isRevoked();
     }
 
     public ClientIdentity identity() {
@@ -410,6 +427,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     // ---- closing
+
+    @Override
+    public void disconnect() {
+        shard.dispatch(() -> close(CloseReason.DISCONNECTED, null), () -> {});
+    }
 
     /** Closes the connection; returns false if that was done before. */
     boolean close(CloseReason why, @Nullable String what) {

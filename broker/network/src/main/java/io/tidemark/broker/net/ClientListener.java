@@ -38,6 +38,7 @@ import java.net.UnknownHostException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -265,6 +266,11 @@ public final class ClientListener implements AutoCloseable {
     /** Gives the standby the connections that a stuck shard has not taken. */
     void divert() {
         accepted.offerAgain();
+    }
+
+    Stream<OpenConnection> openConnections() {
+        return connections.stream()
+                .flatMap(each -> Stream.ofNullable(each.pipeline().get(ClientConnection.class)));
     }
 
     void evict(ClientEviction eviction) {

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 
 /** All client listeners of a node. Opening and closing may block; everything else is safe on any thread. */
@@ -46,6 +47,7 @@ public final class ClientNetwork implements AutoCloseable {
     private final ConnectionQuota quota;
     private final List<ClientListener> ports = new CopyOnWriteArrayList<>();
     private final Optional<ClientListener> health;
+    private volatile Supplier<Stream<OpenConnection>> otherConnections = Stream::empty;
 
     /**
      * @param security of the listeners that do not speak PLAINTEXT
@@ -158,6 +160,15 @@ public final class ClientNetwork implements AutoCloseable {
 
     public void evict(ClientEviction eviction) {
         ports.forEach(each -> each.evict(eviction));
+    }
+
+    /** Adds the connections of the HTTP listener to the {@link #openConnections}. */
+    public void include(Supplier<Stream<OpenConnection>> connections) {
+        otherConnections = connections;
+    }
+
+    public Stream<OpenConnection> openConnections() {
+        return Stream.concat(ports.stream().flatMap(ClientListener::openConnections), otherConnections.get());
     }
 
     public ConnectionHosts hosts() {

@@ -9,6 +9,7 @@ import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.sasl.LoginAccount;
 import io.tidemark.common.sasl.LoginProgress;
 import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.common.sasl.Objection;
@@ -59,6 +60,9 @@ final class ConnectionLogin {
     /** Whether a step is being done; no further request is received meanwhile. */
     private boolean isBusy;
 
+    /** That of the last complete login; null before the first. */
+    private volatile @Nullable LoginAccount account;
+
     ConnectionLogin(ClientConnection connection, ListenerContext context, Shared shared,
             FrameReceiver receiver, ResponseOrder responses) {
         this.connection = connection;
@@ -89,9 +93,15 @@ final class ConnectionLogin {
         return isBusy;
     }
 
+    /** Returns whether the client's account has been removed since its login. Safe on any thread. */
+    boolean isRevoked() {
+        LoginAccount used = account;
+        return used != null && shared.listener().isRevoked(used);
+    }
+
     /** Returns whether a frame is an ordinary request of an authenticated client. */
     boolean admits(ByteBuf frame) {
-        if (!authentication.isAuthenticated())
+        if (!authentication.isAuthenticated() || isRevoked())
             return false;
         boolean isHandshake = frame.readableBytes() >= Short.BYTES
                 && frame.getShort(frame.readerIndex()) == ApiKeys.SASL_HANDSHAKE.id;
@@ -101,7 +111,8 @@ final class ConnectionLogin {
     /** Handles a frame that {@link #admits} has not, without keeping it. */
     void receive(ByteBuf frame) {
         if (authentication.isAuthenticated()) {
-            refuse(new Objection("expired session", "its session expired without re-authentication"));
+            refuse(isRevoked() ? new Objection("revoked", "the login of " + connection.principal() + " was revoked")
+                    : new Objection("expired session", "its session expired without re-authentication"));
             return;
         }
         if (authentication.expectsToken()) {
@@ -147,6 +158,7 @@ final class ConnectionLogin {
             case AuthenticationStep.Respond(ApiMessage response) -> {
                 authentication.principal().ifPresent(principal -> {
                     connection.identity().authenticated(principal);
+                    account = authentication.account().orElseThrow();
                     receiver.limit(WireLimits.REQUESTS.withMaxFrameBytes(context.limits().maxFrameBytes()));
                     timeout.cancel();
                 });

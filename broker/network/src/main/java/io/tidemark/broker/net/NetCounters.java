@@ -33,7 +33,9 @@ public final class NetCounters {
         /** The direct memory or the heap had no room for its request. */
         NO_MEMORY,
         /** A request could not be responded to. */
-        NO_ANSWER
+        NO_ANSWER,
+        /** Its user was removed, or an operator disconnected it. */
+        DISCONNECTED
     }
 
     private final Map<CloseReason, LongAdder> closed = new EnumMap<>(CloseReason.class);

@@ -21,7 +21,7 @@ final class RequestDispatch {
     private final ResponseOrder responses;
 
     /** Null on a listener without authentication. */
-    private @Nullable ConnectionLogin login;
+    private volatile @Nullable ConnectionLogin login;
 
     /** Whether requests wait for the principal builder. */
     private boolean isIdentifying;
@@ -53,6 +53,12 @@ final class RequestDispatch {
                 connection.regulate();
             }, objection -> context.security().refuse(connection, objection));
         });
+    }
+
+    /** Safe on any thread. */
+    boolean isRevoked() {
+        ConnectionLogin current = login;
+        return current != null && current.isRevoked();
     }
 
     boolean canReceive() {

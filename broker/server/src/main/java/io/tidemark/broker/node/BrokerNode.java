@@ -175,6 +175,7 @@ final class BrokerNode {
                 new HttpEnvironment(config, environment.clock(), environment.randomness(),
                         environment.faults(), security, () -> images.get().access(), network.quota()),
                 HttpLimits.forHeap(Runtime.getRuntime().maxMemory()));
+        network.include(http::openConnections);
     }
 
     /**

@@ -33,6 +33,7 @@ import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.share.api.ShareService;
 import io.tidemark.broker.status.BackpressureService;
 import io.tidemark.broker.status.ClientsService;
+import io.tidemark.broker.status.DisconnectService;
 import io.tidemark.broker.status.HostedLogService;
 import io.tidemark.broker.status.InternalTopicService;
 import io.tidemark.broker.status.MetadataHistory;
@@ -67,6 +68,7 @@ final class BrokerServices {
     private final Authorization authorization;
     private final GroupService groups;
     private final QuotaService quotas;
+    private final DisconnectService disconnects;
     private final RegistryService registry;
     private final ConsoleService console;
     private final RestService rest;
@@ -93,6 +95,7 @@ final class BrokerServices {
         console = new ConsoleService(context.userLinks(), heapBytes);
         rest = new RestService(broker, context.userLinks(), registry.values(), heapBytes);
         quotas = new QuotaService(context, network.addressQuotas());
+        disconnects = new DisconnectService(network);
         status = new StatusService(context, replicas, isStopping);
         SchedulerService scheduler = new SchedulerService(broker, registry.validation(), heapBytes);
         records = new RecordService(broker, transactions.verifier(), registry.validation(),
@@ -117,7 +120,7 @@ final class BrokerServices {
                         broker.metadataShard(), broker.clock()),
                 new TrafficHistory(broker, network.counters()),
                 new MetadataHistory(broker.config().nodeId(), broker.clock()),
-                new ClientsService(broker, network, faults),
+                new ClientsService(broker, network, faults), disconnects,
                 new MemoryService(broker.budgets(), heapBytes, broker.metadataShard(), broker.clock()),
                 slowDisks);
         services.addAll(recoverySettings());
@@ -170,6 +173,7 @@ final class BrokerServices {
     /** Applies changed settings of logins, and returns the connection limits. Blocks. */
     private ConnectionLimits apply(DynamicBrokerConfig newest) {
         context.authentication().reconfigure(() -> context.images().settings().broker());
+        disconnects.closeRevoked();
         return ConnectionLimits.of(newest, context.config().listeners());
     }
 

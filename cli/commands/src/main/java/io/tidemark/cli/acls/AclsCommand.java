@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
     AddAclsCommand.class, RemoveAclsCommand.class}, footer = {"", "Example:",
         "  tidemark acls add --user ann --consumer --topic orders --group billing"})
 public final class AclsCommand extends CommandGroup {
-    static void print(AclList acls, PrintWriter out, String indentation) {
+    public static void print(AclList acls, PrintWriter out, String indentation) {
         Table table = new Table("PRINCIPAL", "PERMISSION", "OPERATION", "RESOURCE", "FROM HOST");
         for (AclBinding each : acls.acls()) {
             String host = each.entry().host();

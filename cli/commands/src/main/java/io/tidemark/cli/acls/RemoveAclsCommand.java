@@ -4,10 +4,6 @@ import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.access.AclList;
 import io.tidemark.common.admin.cluster.ClusterClient;
-import java.util.List;
-import java.util.stream.Gatherers;
-import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,9 +15,6 @@ import picocli.CommandLine.Option;
         "Examples:", "  tidemark acls remove --user ann --topic orders --operation Write",
         "  tidemark acls remove --user ann --dry-run"})
 final class RemoveAclsCommand extends ConnectingCommand {
-    /** The most ACLs that are removed with one request. */
-    private static final int BATCH = 500;
-
     @Mixin
     private AclSelection selection;
 
@@ -38,16 +31,10 @@ final class RemoveAclsCommand extends ConnectingCommand {
             if (removed.acls().isEmpty())
                 throw new CommandException("There is no such ACL; 'tidemark acls list' shows what there is");
             if (!isDryRun)
-                remove(clusterClient, removed.acls());
+                removed.remove(clusterClient);
         }
         out().println((isDryRun ? "This would remove " : "Removed ") + removed.count() + ":");
         AclsCommand.print(removed, out(), "  ");
         return 0;
-    }
-
-    private static void remove(ClusterClient clusterClient, List<AclBinding> acls) throws CommandException {
-        for (List<AclBindingFilter> batch : acls.stream().map(AclBinding::toFilter)
-                .gather(Gatherers.windowFixed(BATCH)).toList())
-            clusterClient.await(clusterClient.admin().deleteAcls(batch).all());
     }
 }

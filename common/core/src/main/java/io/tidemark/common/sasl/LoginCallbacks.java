@@ -15,6 +15,11 @@ interface LoginCallbacks extends AuthenticateCallbackHandler {
      */
     Optional<Objection> objection(Throwable refusal);
 
+    /** Returns what the client has logged in with, once the login is complete. */
+    default LoginAccount account() {
+        return new LoginAccount.ExternalUser();
+    }
+
     /** Does nothing: the callbacks are created with what they need. */
     @Override
     default void configure(Map<String, ?> configs, String mechanism, List<AppConfigurationEntry> entries) {}

@@ -44,6 +44,11 @@ final class PlainCallbacks implements LoginCallbacks {
     }
 
     @Override
+    public LoginAccount account() {
+        return new LoginAccount.JaasUser(user);
+    }
+
+    @Override
     public Optional<Objection> objection(Throwable refusal) {
         if (user.isEmpty() || isAuthenticated)
             return Optional.empty();

@@ -21,6 +21,7 @@ final class ScramCallbacks implements LoginCallbacks {
     private final Optional<TokenSecret> secret;
     private String user = "";
     private boolean hasCredential;
+    private boolean isToken;
     private Optional<Objection> objection = Optional.empty();
 
     /** @param secret of delegation tokens; empty if the node has none */
@@ -65,9 +66,16 @@ final class ScramCallbacks implements LoginCallbacks {
             return;
         }
         hasCredential = true;
+        isToken = true;
         callback.tokenOwner(TokenSecret.describe(token).owner().getName());
         callback.tokenExpiryTimestamp(Math.min(token.getExpiresAtMs(), token.getRenewableUntilMs()));
         callback.scramCredential(secret.get().credential(token.getTokenId(), mechanism));
+    }
+
+    @Override
+    public LoginAccount account() {
+        return isToken ? new LoginAccount.IssuedToken(user)
+                : new LoginAccount.ScramUser(new ScramKey(user, mechanism));
     }
 
     @Override

@@ -50,6 +50,11 @@ public final class ServerLogin {
         }
     }
 
+    /** Returns what the client has logged in with, once the login is complete. */
+    public LoginAccount account() {
+        return callbacks.account();
+    }
+
     private LoginProgress complete(SaslServer server, SaslToken forClient) {
         try {
             KafkaPrincipal principal = offered.principal(server, origin);

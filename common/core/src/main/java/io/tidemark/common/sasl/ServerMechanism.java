@@ -4,6 +4,7 @@ import io.tidemark.common.config.key.SecurityKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
@@ -23,8 +24,13 @@ public final class ServerMechanism implements AutoCloseable {
      *
      * @param callbacks creates those of one login
      * @param onClose releases what the logins share
+     * @param isJaasUser whether the listener's {@code sasl.jaas.config} has a user
      */
-    record Verifier(Supplier<LoginCallbacks> callbacks, Runnable onClose) {
+    record Verifier(Supplier<LoginCallbacks> callbacks, Runnable onClose, Predicate<String> isJaasUser) {
+        Verifier(Supplier<LoginCallbacks> callbacks, Runnable onClose) {
+            this(callbacks, onClose, _ -> false);
+        }
+
         Verifier(Supplier<LoginCallbacks> callbacks) {
             this(callbacks, () -> {});
         }
@@ -77,6 +83,10 @@ public final class ServerMechanism implements AutoCloseable {
         String name = server.getAuthorizationID();
         return new KafkaPrincipal(KafkaPrincipal.USER_TYPE,
                 kerberos.map(service -> service.user(name)).orElse(name));
+    }
+
+    boolean hasJaasUser(String name) {
+        return verifier.isJaasUser().test(name);
     }
 
     /** Whether a plug-in checks the credentials or builds the principal. */

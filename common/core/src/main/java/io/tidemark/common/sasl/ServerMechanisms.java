@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.common.security.JaasContext;
@@ -105,7 +106,7 @@ public final class ServerMechanisms implements AutoCloseable {
             return new ServerMechanism(mechanism, plugins, plugin(plugins, mechanism), kerberos, principals);
         Optional<TokenSecret> secret = TokenSecret.of(config.file());
         Verifier verifier = switch (mechanism) {
-            case PLAIN -> new Verifier(passwords(config, listener));
+            case PLAIN -> passwords(config, listener);
             case SCRAM_SHA_256 ->
                 new Verifier(() -> new ScramCallbacks(ScramMechanism.SCRAM_SHA_256, access, secret));
             case SCRAM_SHA_512 ->
@@ -143,14 +144,15 @@ public final class ServerMechanisms implements AutoCloseable {
         return new Verifier(() -> new TokenCallbacks(tokens), tokens::close);
     }
 
-    private static Supplier<LoginCallbacks> passwords(DynamicBrokerConfig config, String listener)
+    private static Verifier passwords(DynamicBrokerConfig config, String listener)
             throws ConfigException {
         List<AppConfigurationEntry> entries = JaasLine
                 .read(config, listener, SaslMechanism.PLAIN).configurationEntries();
         PlainServerCallbackHandler users = new PlainServerCallbackHandler();
         users.configure(Map.of(), SaslMechanism.PLAIN.label(), entries);
-        return () -> new PlainCallbacks(users, name -> JaasContext.configEntryOption(entries, "user_" + name,
-                PlainLoginModule.class.getName()) != null);
+        Predicate<String> isUser = name -> JaasContext.configEntryOption(entries, "user_" + name,
+                PlainLoginModule.class.getName()) != null;
+        return new Verifier(() -> new PlainCallbacks(users, isUser), () -> {}, isUser);
     }
 
     /** The names of the mechanisms. */
@@ -161,6 +163,14 @@ public final class ServerMechanisms implements AutoCloseable {
     /** Whether a plug-in takes part in the logins by any mechanism. */
     public boolean hasPlugin() {
         return offered.stream().anyMatch(ServerMechanism::hasPlugin);
+    }
+
+    boolean hasJaasUser(String name) {
+        for (ServerMechanism each : offered) {
+            if (each.hasJaasUser(name))
+                return true;
+        }
+        return false;
     }
 
     /** The mechanism with a name, if it is offered. */

@@ -84,6 +84,11 @@ public final class ConnectionActivity {
             shard.remove(this, clock.monotonicNanos());
     }
 
+    /** Safe on any thread. */
+    public String clientId() {
+        return clientId;
+    }
+
     /** Keeps the first id that the client names. */
     public void setClientId(@Nullable String id) {
         if (clientId.isEmpty() && id != null && !id.isEmpty())

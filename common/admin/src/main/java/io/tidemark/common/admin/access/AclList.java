@@ -1,11 +1,15 @@
 package io.tidemark.common.admin.access;
 
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.text.ConsoleText;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Gatherers;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
@@ -14,6 +18,9 @@ import org.apache.kafka.common.resource.ResourceType;
 /** ACLs in the order in which commands show them: by principal, then by resource. */
 public record AclList(List<AclBinding> acls) {
     public static final String EVERY_HOST = "*";
+
+    /** The most ACLs that are removed with one request. */
+    private static final int BATCH = 500;
 
     private static final Comparator<AclBinding> ORDER = Comparator
             .comparing((AclBinding each) -> each.entry().principal())
@@ -30,6 +37,13 @@ public record AclList(List<AclBinding> acls) {
     /** Returns the number of ACLs, such as "2 ACLs". */
     public String count() {
         return ConsoleText.count(acls.size(), "ACL");
+    }
+
+    /** Removes these ACLs from a cluster. */
+    public void remove(ClusterClient cluster) throws CommandException {
+        for (List<AclBindingFilter> batch : acls.stream().map(AclBinding::toFilter)
+                .gather(Gatherers.windowFixed(BATCH)).toList())
+            cluster.await(cluster.admin().deleteAcls(batch).all());
     }
 
     public static String permission(AclBinding acl) {

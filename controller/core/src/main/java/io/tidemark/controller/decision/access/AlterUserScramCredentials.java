@@ -14,6 +14,7 @@ import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.Decision;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
+import io.tidemark.controller.decision.token.OwnedTokens;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialDeletion;
@@ -31,7 +33,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Sets and removes SCRAM credentials (KIP-554): for each user all changes in a request, or none. A request may contain
- * a user's credential for one mechanism only once.
+ * a user's credential for one mechanism only once. Unlike in Kafka, a user's delegation tokens go with its last
+ * credential.
  */
 public final class AlterUserScramCredentials
         implements
@@ -61,9 +64,10 @@ public final class AlterUserScramCredentials
             users.computeIfAbsent(each.name(), name -> new UserChanges()).upsertions().add(each);
         BoundedBatch batch = new BoundedBatch();
         AlterUserScramCredentialsResponseData response = new AlterUserScramCredentialsResponseData();
+        OwnedTokens tokens = new OwnedTokens(request.deletions().isEmpty() ? ClusterImage.EMPTY : image);
         users.forEach((name, wanted) -> {
             Optional<Refusal> refusal = refuse(image, name, wanted)
-                    .or(() -> batch.add(records(wanted)) ? Optional.empty()
+                    .or(() -> batch.add(records(wanted, removesUser(image, name, wanted) ? tokens.removals(name) : List.of())) ? Optional.empty()
                             : Optional.of(BoundedBatch.tooLarge()));
             response.results().add(new AlterUserScramCredentialsResult()
                     .setUser(name)
@@ -120,8 +124,14 @@ public final class AlterUserScramCredentials
         return bytes.length > 0 && bytes.length <= MAX_SECRET_BYTES;
     }
 
-    private static List<MetadataRecord> records(UserChanges wanted) {
-        List<MetadataRecord> records = new ArrayList<>();
+    /** Needs valid changes, whose deletions each name another existing credential. */
+    private static boolean removesUser(ClusterImage image, String name, UserChanges wanted) {
+        return wanted.upsertions().isEmpty() && wanted.deletions().size() == Stream.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512)
+                .filter(each -> image.access().credential(new ScramKey(name, recorded(each))) != null).count();
+    }
+
+    private static List<MetadataRecord> records(UserChanges wanted, List<MetadataRecord> ofTokens) {
+        List<MetadataRecord> records = new ArrayList<>(ofTokens);
         for (ScramCredentialDeletion each : wanted.deletions())
             records.add(MetadataRecord.newBuilder()
                     .setScramCredentialRemoved(ScramCredentialRemoved.newBuilder()

@@ -2,8 +2,11 @@ package io.tidemark.controller.decision.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ScramKey;
+import io.tidemark.common.metadata.record.DelegationTokenChanged;
+import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.ScramCredentialChanged;
 import io.tidemark.controller.decision.ClusterImages;
 import io.tidemark.controller.decision.ControllerResult;
@@ -97,6 +100,25 @@ class AlterUserScramCredentialsTest {
                 .isEqualTo(Map.of("bob", Errors.DUPLICATE_RESOURCE));
         assertThat(errors(decide(image, List.of(), List.of(set("bob", SHA_512), set("bob", SHA_512)))))
                 .isEqualTo(Map.of("bob", Errors.DUPLICATE_RESOURCE));
+    }
+
+    @Test
+    void theDelegationTokensOfAUserGoWithItsLastCredential() {
+        ClusterImage image = ClusterImages.replayed(ClusterImage.EMPTY, List.of(tokenOf("ann"), tokenOf("bob")));
+        image = after(image, List.of(), List.of(set("ann", SHA_256), set("ann", SHA_512)));
+
+        image = after(image, List.of(remove("ann", SHA_256)), List.of());
+        image = after(image, List.of(remove("ann", SHA_512)), List.of(set("ann", SHA_256)));
+        assertThat(image.access().tokens()).containsOnlyKeys("of-ann", "of-bob");
+
+        image = after(image, List.of(remove("ann", SHA_256)), List.of());
+        assertThat(image.access().tokens()).containsOnlyKeys("of-bob");
+    }
+
+    private static MetadataRecord tokenOf(String user) {
+        return MetadataRecord.newBuilder().setDelegationTokenChanged(DelegationTokenChanged.newBuilder()
+                .setTokenId("of-" + user).setOwner("User:" + user).setHmacDigest(ByteString.copyFromUtf8(user)))
+                .build();
     }
 
     private static ScramCredentialUpsertion set(String user, byte mechanism) {

@@ -1,0 +1,77 @@
+package io.tidemark.broker.status;
+
+import io.tidemark.broker.net.ClientNetwork;
+import io.tidemark.broker.net.OpenConnection;
+import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationCall;
+import io.tidemark.broker.operation.OperationRule;
+import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.access.AccessSettings;
+import io.tidemark.common.metadata.image.AccessImage;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.status.DisconnectPart;
+import io.tidemark.common.status.DisconnectRequest;
+import io.tidemark.common.status.NodeStatusRequest;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Closes the connections of removed users, and those that an operator selects. Each request checks its account too, but
+ * that would not end a waiting fetch or a stream. Safe on any thread.
+ */
+public record DisconnectService(ClientNetwork network) implements BrokerService {
+    private static final Logger LOG = LoggerFactory.getLogger(DisconnectService.class);
+
+    @Override
+    public void onDelta(ClusterDelta delta) {
+        AccessImage after = delta.after().access();
+        if (delta.credentials().stream().anyMatch(each -> after.credential(each) == null)
+                || after.tokens().size() < delta.before().access().tokens().size())
+            closeRevoked();
+    }
+
+    /** Closes the connections whose accounts are missing from the newest metadata and settings. */
+    public void closeRevoked() {
+        List<OpenConnection> revoked = network.openConnections().filter(OpenConnection::isRevoked).toList();
+        revoked.forEach(OpenConnection::disconnect);
+        if (!revoked.isEmpty())
+            LOG.info("Closing {} connections whose logins were revoked", revoked.size());
+    }
+
+    @Override
+    public List<NodeOperation<?>> operations() {
+        return List.of(new NodeOperation<>(NodeStatusRequest::hasDisconnect, NodeStatusRequest::getDisconnect,
+                OperationRule.onCluster(AclOperation.ALTER), OperationAudit.each(DisconnectService::audit),
+                this::disconnect));
+    }
+
+    private static Stream<String> audit(DisconnectRequest request) {
+        return request.getDryRun() ? Stream.empty()
+                : Stream.of("disconnects the clients with principal '%s', address '%s' and client id '%s'"
+                        .formatted(request.getPrincipal(), request.getAddress(), request.getClientId()));
+    }
+
+    /** Spares the caller's connection, which must carry the response. */
+    private void disconnect(OperationCall<DisconnectRequest> call) {
+        List<OpenConnection> selected = network.openConnections().filter(each -> !each.isOpenedByBroker()
+                && !each.equals(call.connection()) && matches(call.arguments(), each)).toList();
+        if (!call.arguments().getDryRun())
+            selected.forEach(OpenConnection::disconnect);
+        call.complete(DisconnectPart.newBuilder().setDisconnectedCount(selected.size()));
+    }
+
+    private static boolean matches(DisconnectRequest request, OpenConnection connection) {
+        return !(request.getPrincipal().isEmpty() && request.getAddress().isEmpty() && request.getClientId().isEmpty())
+                && isUnsetOr(request.getPrincipal(), AccessSettings.plain(connection.principal()).toString())
+                && isUnsetOr(request.getAddress(), connection.remoteAddress().getHostAddress())
+                && isUnsetOr(request.getClientId(), connection.clientId());
+    }
+
+    private static boolean isUnsetOr(String wanted, String actual) {
+        return wanted.isEmpty() || wanted.equals(actual);
+    }
+}

@@ -13,6 +13,7 @@ import io.tidemark.controller.storage.ImageFile;
 import io.tidemark.controller.storage.MalformedImageFile;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
+import io.tidemark.replication.directory.MetaProperties;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,7 +76,9 @@ public record SecurityGuard(NodeConfig config, Disk disk) {
                 .collect(Collectors.joining());
         for (AtomicFile file : files()) {
             try {
-                if (!read(file).equals(Optional.of(text)))
+                // A directory without an identity may be the mount point of a missing volume.
+                if (disk.exists(file.path().resolveSibling(MetaProperties.FILE_NAME))
+                        && !read(file).equals(Optional.of(text)))
                     file.write(text);
             } catch (IOException e) {
                 LOG.warn("Failed to write {}: {}", file.path(), IoReason.of(e));

@@ -12,6 +12,7 @@ import io.tidemark.common.system.OsDisk;
 import io.tidemark.common.system.SystemClock;
 import io.tidemark.common.system.SystemRandomness;
 import io.tidemark.common.task.StopRequest;
+import io.tidemark.replication.directory.MetaProperties;
 import io.tidemark.sim.FailingFaultHandler;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -76,9 +77,14 @@ class SecurityGuardTest {
         return new SecurityGuard(config(lines), OsDisk.INSTANCE);
     }
 
+    private void store(String lines) throws IOException, ConfigException {
+        Files.writeString(root.resolve("data").resolve(MetaProperties.FILE_NAME), "");
+        guard(lines).storeProtections();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            (?m)^(authorizer|super).*  | ''                     | authorizer.class.name
+            authorizer.*\\nsuper.*      | ''                     | authorizer.class.name
             CLIENTS:SASL_SSL           | CLIENTS:SSL            | logins on CLIENTS
             CLIENTS:SASL_SSL           | CLIENTS:SASL_PLAINTEXT | TLS on CLIENTS
             CONTROLLER:SSL             | CONTROLLER:PLAINTEXT   | TLS on CONTROLLER
@@ -88,7 +94,7 @@ class SecurityGuardTest {
             """)
     void aFileThatLostAProtectionIsRefusedUnlessItAllowsTheRemoval(String lost, String instead, String named)
             throws Exception {
-        guard(SECURED).storeProtections();
+        store(SECURED);
         String weaker = SECURED.replaceAll(lost, instead);
 
         assertThatThrownBy(guard(weaker)::check).hasMessageContainingAll(named, "allow.security.removal");
@@ -97,18 +103,18 @@ class SecurityGuardTest {
 
     @Test
     void aRemovalMustBeAllowedForOneStartOnly() throws Exception {
-        guard(SECURED).storeProtections();
-        guard(REMOVAL).storeProtections();
+        store(SECURED);
+        store(REMOVAL);
 
         assertThatCode(guard("")::check).doesNotThrowAnyException();
     }
 
     @Test
     void securityMayBeAddedAndSecuredListenersRenamed() throws Exception {
-        guard("").storeProtections();
+        store("");
         assertThatCode(guard(SECURED)::check).doesNotThrowAnyException();
 
-        guard(SECURED).storeProtections();
+        store(SECURED);
         assertThatCode(guard(SECURED.replace("CLIENTS", "APPS"))::check).doesNotThrowAnyException();
     }
 
@@ -128,6 +134,7 @@ class SecurityGuardTest {
     void withoutTheStoredListTheLastRegistrationShowsTheLogins() throws Exception {
         run("""
                 listeners=PLAINTEXT://127.0.0.1:%d,CONTROLLER://127.0.0.1:%d,SASL_PLAINTEXT://127.0.0.1:0
+                listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT
                 sasl.enabled.mechanisms=SCRAM-SHA-512
                 """.formatted(clientPort, controllerPort), () -> {});
         Files.delete(root.resolve("data").resolve(SecurityGuard.FILE_NAME));

@@ -121,7 +121,8 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
         if (mechanism.hasPlugin())
             return Optional.of(exchange(mechanism, hash, key, password));
         return Optional.ofNullable(access.get().credential(key)).map(stored -> matches(hash, stored, password)
-                ? new Verified(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, key.user()), new LoginAccount.ScramUser(key),
+                ? new Verified(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, key.user()),
+                        new LoginAccount.ScramUser(key),
                         () -> Objects.equals(stored, access.get().credential(key)))
                 : new Denied("wrong password", "User:" + key.user() + " sent a wrong password"));
     }
@@ -182,7 +183,8 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
         return switch (progress) {
             case LoginProgress.Complete complete -> complete.expiresAtMs().isEmpty() && !mechanism.hasPlugin()
                     ? new Verified(complete.principal(), login.account(), () -> true)
-                    : untilExpiry(complete.principal(), login.account(), complete.expiresAtMs().orElse(Long.MAX_VALUE));
+                    : untilExpiry(complete.principal(), login.account(),
+                            complete.expiresAtMs().orElse(Long.MAX_VALUE));
             case LoginProgress.Refused refused ->
                 new Denied(refused.objection().kind(), refused.objection().sentence());
             case LoginProgress.Challenge _ -> MALFORMED;

@@ -100,8 +100,9 @@ final class HttpLogins {
     }
 
     private CompletableFuture<HttpUser> check(String header, Channel channel, InetAddress client) {
-        return verify(header, channel, client).thenApply(verified -> new HttpUser(channel, client, verified.user(),
-                () -> listener.isRevoked(verified.account())));
+        return verify(header, channel, client)
+                .thenApply(verified -> new HttpUser(channel, client, verified.user(),
+                        () -> listener.isRevoked(verified.account())));
     }
 
     private CompletableFuture<Verified> verify(String header, Channel channel, InetAddress client) {

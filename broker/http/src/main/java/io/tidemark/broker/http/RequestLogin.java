@@ -52,9 +52,12 @@ public final class RequestLogin {
     }
 
     private CompletableFuture<HttpCaller> authenticate(@Nullable String credentials, boolean isProven) {
-        return security.authenticate(credentials, isProven, channel, source).thenCompose(user -> user.tryAttach()
-                ? CompletableFuture.completedFuture(new AuthorizedCaller(user.principal(), source.address(), authorization))
-                : CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.UNAUTHORIZED, "The user has been removed.")));
+        return security.authenticate(credentials, isProven, channel, source)
+                .thenCompose(user -> user.tryAttach()
+                        ? CompletableFuture.completedFuture(
+                                new AuthorizedCaller(user.principal(), source.address(), authorization))
+                        : CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.UNAUTHORIZED,
+                                "The user has been removed.")));
     }
 
     public Executor loop() {

@@ -64,7 +64,8 @@ class MonitoringServerTest {
     private MonitoringServer start(int port, HttpLimits limits) throws IOException {
         return new MonitoringServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
                 new KnownHosts(NodeConfigs.of("listeners=PLAINTEXT://kafka.example:9092,CONTROLLER://:9093",
- "http.allowed.hosts=proxy.example"), "127.0.0.1"), limits,
+                        "http.allowed.hosts=proxy.example"), "127.0.0.1"),
+                limits,
                 () -> sources, () -> readiness.get(), SystemClock.INSTANCE);
     }
 

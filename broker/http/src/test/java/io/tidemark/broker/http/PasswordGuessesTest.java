@@ -46,7 +46,8 @@ class PasswordGuessesTest {
 
         assertThat(guess("192.0.2.1", "next")).isFalse();
         assertThat(IntStream.range(0, 100)
-                .filter(each -> guesses.tryAdd(from("192.0.2.1"), "shop", ByteString.copyFromUtf8("" + each))))
+                .filter(each -> guesses.tryAdd(from("192.0.2.1"), "shop",
+                        ByteString.copyFromUtf8("" + each))))
                 .hasSize(PasswordGuesses.MAX_EXCESS_GUESSES);
         assertThat(guess("192.0.2.2", "next")).isTrue();
     }
@@ -57,7 +58,8 @@ class PasswordGuessesTest {
         guesses.onRight(behindProxy("198.51.100.1"), "ann", right);
 
         assertThat(IntStream.range(0, 100).filter(each -> guesses
-                .tryAdd(behindProxy("198.51.100.1, 203.0.113." + each), "ann", ByteString.copyFromUtf8("" + each))))
+                .tryAdd(behindProxy("198.51.100.1, 203.0.113." + each), "ann",
+                        ByteString.copyFromUtf8("" + each))))
                 .hasSize(PasswordGuesses.MAX_GUESSES);
         assertThat(guesses.tryAdd(behindProxy("203.0.113.1"), "ann", right)).isFalse();
         assertThat(guesses.tryAdd(behindProxy("198.51.100.1"), "ann", right)).isTrue();

@@ -206,7 +206,8 @@ public final class ConnectionAuthentication {
         return switch (progress) {
             case LoginProgress.Challenge(SaslToken token) ->
                 new Respond(new SaslAuthenticateResponseData().setAuthBytes(token.bytes()));
-            case LoginProgress.Complete complete -> complete(login.mechanism(), login.login().account(), complete);
+            case LoginProgress.Complete complete ->
+                complete(login.mechanism(), login.login().account(), complete);
             case LoginProgress.Refused(Optional<String> message, Objection objection) ->
                 refuseLogin(message.orElse("Authentication failed during "
                         + (previous.isEmpty() ? "authentication" : "re-authentication")
@@ -215,7 +216,8 @@ public final class ConnectionAuthentication {
         };
     }
 
-    private AuthenticationStep complete(ServerMechanism mechanism, LoginAccount account, LoginProgress.Complete complete) {
+    private AuthenticationStep complete(ServerMechanism mechanism, LoginAccount account,
+            LoginProgress.Complete complete) {
         KafkaPrincipal principal = AccessSettings.plain(complete.principal());
         if (complete.expiresAtMs().isPresent()
                 && complete.expiresAtMs().getAsLong() < listener.clock().wallMs())
@@ -234,7 +236,8 @@ public final class ConnectionAuthentication {
         OptionalLong endNanos = lifetimeMs.isEmpty() ? OptionalLong.empty()
                 : OptionalLong.of(listener.clock().monotonicNanos()
                         + TimeUnit.MILLISECONDS.toNanos(lifetimeMs.getAsLong()));
-        state = new State.Authenticated(new AuthenticatedSession(complete.principal(), mechanism, account, endNanos));
+        state = new State.Authenticated(
+                new AuthenticatedSession(complete.principal(), mechanism, account, endNanos));
         return new Respond(new SaslAuthenticateResponseData().setAuthBytes(complete.token().bytes())
                 .setSessionLifetimeMs(lifetimeMs.orElse(AuthenticatedSession.UNLIMITED_MS)));
     }

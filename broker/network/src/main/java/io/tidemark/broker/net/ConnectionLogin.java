@@ -111,7 +111,8 @@ final class ConnectionLogin {
     /** Handles a frame that {@link #admits} has not, without keeping it. */
     void receive(ByteBuf frame) {
         if (authentication.isAuthenticated()) {
-            refuse(isRevoked() ? new Objection("revoked", "the login of " + connection.principal() + " was revoked")
+            refuse(isRevoked()
+                    ? new Objection("revoked", "the login of " + connection.principal() + " was revoked")
                     : new Objection("expired session", "its session expired without re-authentication"));
             return;
         }

@@ -57,7 +57,7 @@ class ConnectionAuthenticationTest {
             try {
                 listener = new ListenerAuthentication(new DynamicBrokerConfig(NodeConfigs.of(
                         "listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
-"sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256", setting,
+                        "sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256", setting,
                         "listener.name.client.plain.sasl.jaas.config="
                                 + "org.apache.kafka.common.security.plain.PlainLoginModule required"
                                 + " user_ann=\"secret\" user_bob=\"secret\";"),

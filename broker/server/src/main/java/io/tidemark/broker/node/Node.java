@@ -64,7 +64,8 @@ public final class Node {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The future never fails.
-    private String startParts() throws IOException, ConfigException, NodeStartException, InterruptedException {
+    private String startParts()
+            throws IOException, ConfigException, NodeStartException, InterruptedException {
         Optional<String> foreign = KafkaDirectories.refusal(environment.disk(),
                 Stream.concat(config.logDirs().stream(), Stream.of(config.metadataLogDir())).toList());
         if (foreign.isPresent())

@@ -46,7 +46,8 @@ final class NodeMonitoring {
         try {
             server = new MonitoringServer(
                     new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1))),
-                    new KnownHosts(config, host), MonitoringServer.LIMITS, this::metrics, this::notReadyBecause, clock);
+                    new KnownHosts(config, host), MonitoringServer.LIMITS, this::metrics,
+                    this::notReadyBecause, clock);
             LOG.info("Serving metrics and health checks on {}", address);
         } catch (IOException e) {
             LOG.error("Failed to bind metrics.listener {}, so metrics are disabled: {}", address,

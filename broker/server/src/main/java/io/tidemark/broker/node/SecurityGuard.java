@@ -52,7 +52,8 @@ public record SecurityGuard(NodeConfig config, Disk disk) {
         List<Protection> lost = Protection.lost(earlier(), config);
         if (!lost.isEmpty())
             throw refusal(lost.stream().map(Protection::describe).collect(Collectors.joining(", ",
-                    "This node last ran with security that its file now lacks: ", ". Restore those settings")));
+                    "This node last ran with security that its file now lacks: ",
+                    ". Restore those settings")));
     }
 
     /** A mirror may copy ACLs into an open cluster, and has a finding of its own for that. */
@@ -63,8 +64,9 @@ public record SecurityGuard(NodeConfig config, Disk disk) {
     }
 
     private static ConfigException refusal(String problemAndRemedy) {
-        return new ConfigException(List.of(problemAndRemedy + ", or set " + SecurityKeys.ALLOW_SECURITY_REMOVAL
-                + "=true to serve without that protection."));
+        return new ConfigException(
+                List.of(problemAndRemedy + ", or set " + SecurityKeys.ALLOW_SECURITY_REMOVAL
+                        + "=true to serve without that protection."));
     }
 
     /** Stores the protections of the file. A failure is only logged, since a node must also start on a full disk. */
@@ -95,7 +97,8 @@ public record SecurityGuard(NodeConfig config, Disk disk) {
         return metadataCopy().map(image -> image.brokers().broker(config.nodeId())).stream()
                 .map(BrokerImage::listeners).flatMap(List::stream)
                 .flatMap(each -> Protection
-                        .ofProtocol(each.getName(), SecurityProtocol.forName(each.getSecurityProtocol())).stream())
+                        .ofProtocol(each.getName(), SecurityProtocol.forName(each.getSecurityProtocol()))
+                        .stream())
                 .toList();
     }
 

@@ -65,7 +65,8 @@ public record DisconnectService(ClientNetwork network) implements BrokerService 
     }
 
     private static boolean matches(DisconnectRequest request, OpenConnection connection) {
-        return !(request.getPrincipal().isEmpty() && request.getAddress().isEmpty() && request.getClientId().isEmpty())
+        return !(request.getPrincipal().isEmpty() && request.getAddress().isEmpty()
+                && request.getClientId().isEmpty())
                 && isUnsetOr(request.getPrincipal(), AccessSettings.plain(connection.principal()).toString())
                 && isUnsetOr(request.getAddress(), connection.remoteAddress().getHostAddress())
                 && isUnsetOr(request.getClientId(), connection.clientId());

@@ -136,7 +136,8 @@ class SecurityGuardTest {
                 listeners=PLAINTEXT://127.0.0.1:%d,CONTROLLER://127.0.0.1:%d,SASL_PLAINTEXT://127.0.0.1:0
                 listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT
                 sasl.enabled.mechanisms=SCRAM-SHA-512
-                """.formatted(clientPort, controllerPort), () -> {});
+                """
+                .formatted(clientPort, controllerPort), () -> {});
         Files.delete(root.resolve("data").resolve(SecurityGuard.FILE_NAME));
 
         assertThatThrownBy(guard(listeners(""))::check).hasMessageContaining("logins on SASL_PLAINTEXT");
@@ -144,7 +145,8 @@ class SecurityGuardTest {
 
     @Test
     void aStartClosesAnExistingLogDirectoryToOtherAccounts() throws Exception {
-        Path data = Files.setPosixFilePermissions(root.resolve("data"), PosixFilePermissions.fromString("rwxr-xr-x"));
+        Path data = Files.setPosixFilePermissions(root.resolve("data"),
+                PosixFilePermissions.fromString("rwxr-xr-x"));
 
         run("", () -> {});
 

@@ -89,7 +89,8 @@ final class RemoveUserCommand extends ConnectingCommand {
                         + String.join(", ", new TreeSet<>(each.getValue().keySet())))
                 .sorted().map(ConsoleText::sanitize).forEach(out()::println);
         grants.opened().forEach(each -> out().println(ConsoleText.sanitize("No other ACL names "
-                + AclList.resource(each) + ", which allow.everyone.if.no.acl.found=true may open to everybody")));
+                + AclList.resource(each)
+                + ", which allow.everyone.if.no.acl.found=true may open to everybody")));
         out().flush();
     }
 

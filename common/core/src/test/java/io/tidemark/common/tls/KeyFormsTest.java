@@ -39,7 +39,8 @@ class KeyFormsTest {
         String settings = AUTHORITY.settings(directory, NODE);
         Files.setLastModifiedTime(Files.writeString(directory.resolve("keys.pem"), keys),
                 FileTime.fromMillis(++writes * 1_000L));
-        return NodeConfigs.of(settings, "listener.security.protocol.map=PLAINTEXT:SSL,CONTROLLER:SSL", "ssl.client.auth=required", more);
+        return NodeConfigs.of(settings, "listener.security.protocol.map=PLAINTEXT:SSL,CONTROLLER:SSL",
+                "ssl.client.auth=required", more);
     }
 
     private static TlsSettings settings(NodeConfig config) {

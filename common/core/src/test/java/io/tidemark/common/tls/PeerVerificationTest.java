@@ -146,7 +146,8 @@ class PeerVerificationTest {
         Path authorities = Files.write(Files.createTempFile(directory, "trusted", ".pem"),
                 Stream.concat(Stream.of(authority), Stream.of(trusted)).map(X509Bundle::getCertificatePEM)
                         .toList());
-        return NodeConfigs.of("listener.security.protocol.map=PLAINTEXT:SSL,CONTROLLER:SSL", "ssl.keystore.type=PEM", "ssl.keystore.location=" + keys,
+        return NodeConfigs.of("listener.security.protocol.map=PLAINTEXT:SSL,CONTROLLER:SSL",
+                "ssl.keystore.type=PEM", "ssl.keystore.location=" + keys,
                 "ssl.truststore.type=PEM", "ssl.truststore.location=" + authorities,
                 more.contains("ssl.client.auth") ? "" : "ssl.client.auth=required", more);
     }

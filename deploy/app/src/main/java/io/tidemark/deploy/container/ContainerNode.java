@@ -110,14 +110,16 @@ public final class ContainerNode {
         try {
             MonitoringServer server = new MonitoringServer(
                     new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
-                    new KnownHosts(config, "127.0.0.1"), MonitoringServer.LIMITS, List::of, notReadyBecause, SystemClock.INSTANCE);
+                    new KnownHosts(config, "127.0.0.1"), MonitoringServer.LIMITS, List::of, notReadyBecause,
+                    SystemClock.INSTANCE);
             Path directory = Path.of(Files.isWritable(Path.of("/tmp")) ? "/tmp" : "/dev/shm");
             Files.writeString(directory.resolve(PORT_FILE), server.port() + "\n");
         } catch (IOException e) {
             LOG.warn("Failed to set up the container's health check, which will ask port 9092: {}",
                     e.toString());
         }
-        out.println("[BrokerLifecycleManager id=" + config.nodeId() + "] Transitioning from RECOVERY to RUNNING.");
+        out.println("[BrokerLifecycleManager id=" + config.nodeId()
+                + "] Transitioning from RECOVERY to RUNNING.");
         out.println("[KafkaRaftServer nodeId=" + config.nodeId() + "] Kafka Server started");
     }
 }

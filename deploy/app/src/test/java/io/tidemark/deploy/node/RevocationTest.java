@@ -95,7 +95,8 @@ class RevocationTest {
             assertEnds(stream);
             assertThatThrownBy(() -> ann.listTopics().names().get())
                     .hasCauseInstanceOf(SaslAuthenticationException.class);
-            assertThat(runOk("clients", "disconnect", "--user", "staying")).isEqualTo("Closed 1 connection\n");
+            assertThat(runOk("clients", "disconnect", "--user", "staying"))
+                    .isEqualTo("Closed 1 connection\n");
         }
     }
 
@@ -130,7 +131,8 @@ class RevocationTest {
     @Test
     void aDisconnectNeedsAValidSelection() {
         assertThat(run("clients", "disconnect").output()).contains("--user, --address or --client-id");
-        assertThat(run("clients", "disconnect", "--address", "kafka-1").output()).contains("must be an IP address");
+        assertThat(run("clients", "disconnect", "--address", "kafka-1").output())
+                .contains("must be an IP address");
     }
 
     @Test
@@ -143,14 +145,16 @@ class RevocationTest {
 
         Outcome shown = run("users", "remove", "carl", "--purge");
         assertThat(shown.exitCode()).isOne();
-        assertThat(shown.output()).contains("its password, 1 ACL and 1 quota", "user carl: producer_byte_rate",
+        assertThat(shown.output()).contains("its password, 1 ACL and 1 quota",
+                "user carl: producer_byte_rate",
                 "No other ACL names topic of-carl,", "--yes");
         assertThat(runOk("users", "list")).contains("carl");
 
         runOk("users", "remove", "carl", "--purge", "--yes");
         for (String kind : new String[] {"users", "acls", "quotas"})
             assertThat(runOk(kind, "list")).doesNotContainPattern("carl\\b");
-        assertThat(runOk("users", "remove", "carla", "--purge", "--yes")).contains("removes 1 ACL and 1 quota");
+        assertThat(runOk("users", "remove", "carla", "--purge", "--yes"))
+                .contains("removes 1 ACL and 1 quota");
         assertThat(run("users", "remove", "carla", "--purge", "--yes").output()).contains("no user");
     }
 
@@ -191,7 +195,8 @@ class RevocationTest {
         StringWriter output = new StringWriter();
         PrintWriter out = new PrintWriter(output);
         int exitCode = Tidemark.run(
-                Stream.concat(Stream.of(words), Stream.of("-b", "127.0.0.1:" + adminPort)).toArray(String[]::new),
+                Stream.concat(Stream.of(words), Stream.of("-b", "127.0.0.1:" + adminPort))
+                        .toArray(String[]::new),
                 Map.of(), out, out);
         return new Outcome(exitCode, output.toString());
     }

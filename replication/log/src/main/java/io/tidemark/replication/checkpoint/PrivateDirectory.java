@@ -17,7 +17,8 @@ public final class PrivateDirectory {
         try {
             disk.closeToOthers(directory);
         } catch (IOException e) {
-            LOG.warn("Failed to close {} to other accounts, which may read older files in it; run chmod o= on it: {}",
+            LOG.warn(
+                    "Failed to close {} to other accounts, which may read older files in it; run chmod o= on it: {}",
                     directory, e.toString());
         }
     }

@@ -50,7 +50,7 @@ class LinkLoginTest {
             return new ConnectionAuthentication(new ListenerAuthentication(
                     new DynamicBrokerConfig(NodeConfigs.of(
                             "listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
-"sasl.enabled.mechanisms=" + mechanisms,
+                            "sasl.enabled.mechanisms=" + mechanisms,
                             "connections.max.reauth.ms=" + SESSION_MS,
                             "listener.name.brokers.plain.sasl.jaas.config=" + MODULE + users), Map.of(),
                             Map.of()),

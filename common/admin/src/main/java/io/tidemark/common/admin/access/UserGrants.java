@@ -28,7 +28,8 @@ public record UserGrants(AclList acls, Map<ClientQuotaEntity, Map<String, Double
         Collection<AclBinding> all = cluster.awaitUnless(SecurityDisabledException.class,
                 cluster.admin().describeAcls(AclBindingFilter.ANY).values()).orElse(List.of());
         AclList own = AclList.of(all.stream().filter(each -> isOf(user, each)).toList());
-        Set<ResourcePattern> ofOthers = all.stream().filter(each -> !isOf(user, each)).map(AclBinding::pattern)
+        Set<ResourcePattern> ofOthers = all.stream().filter(each -> !isOf(user, each))
+                .map(AclBinding::pattern)
                 .collect(Collectors.toSet());
         List<ResourcePattern> bare = own.acls().stream().map(AclBinding::pattern).distinct()
                 .filter(each -> !ofOthers.contains(each)).toList();

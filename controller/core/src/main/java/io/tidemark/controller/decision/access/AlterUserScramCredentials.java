@@ -67,8 +67,10 @@ public final class AlterUserScramCredentials
         OwnedTokens tokens = new OwnedTokens(request.deletions().isEmpty() ? ClusterImage.EMPTY : image);
         users.forEach((name, wanted) -> {
             Optional<Refusal> refusal = refuse(image, name, wanted)
-                    .or(() -> batch.add(records(wanted, removesUser(image, name, wanted) ? tokens.removals(name) : List.of())) ? Optional.empty()
-                            : Optional.of(BoundedBatch.tooLarge()));
+                    .or(() -> batch.add(records(wanted,
+                            removesUser(image, name, wanted) ? tokens.removals(name) : List.of()))
+                                    ? Optional.empty()
+                                    : Optional.of(BoundedBatch.tooLarge()));
             response.results().add(new AlterUserScramCredentialsResult()
                     .setUser(name)
                     .setErrorCode(refusal.map(Refusal::error).orElse(Errors.NONE).code())
@@ -126,8 +128,10 @@ public final class AlterUserScramCredentials
 
     /** Needs valid changes, whose deletions each name another existing credential. */
     private static boolean removesUser(ClusterImage image, String name, UserChanges wanted) {
-        return wanted.upsertions().isEmpty() && wanted.deletions().size() == Stream.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512)
-                .filter(each -> image.access().credential(new ScramKey(name, recorded(each))) != null).count();
+        return wanted.upsertions().isEmpty() && wanted.deletions().size() == Stream
+                .of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512)
+                .filter(each -> image.access().credential(new ScramKey(name, recorded(each))) != null)
+                .count();
     }
 
     private static List<MetadataRecord> records(UserChanges wanted, List<MetadataRecord> ofTokens) {

@@ -104,7 +104,8 @@ class AlterUserScramCredentialsTest {
 
     @Test
     void theDelegationTokensOfAUserGoWithItsLastCredential() {
-        ClusterImage image = ClusterImages.replayed(ClusterImage.EMPTY, List.of(tokenOf("ann"), tokenOf("bob")));
+        ClusterImage image = ClusterImages.replayed(ClusterImage.EMPTY,
+                List.of(tokenOf("ann"), tokenOf("bob")));
         image = after(image, List.of(), List.of(set("ann", SHA_256), set("ann", SHA_512)));
 
         image = after(image, List.of(remove("ann", SHA_256)), List.of());
@@ -117,7 +118,8 @@ class AlterUserScramCredentialsTest {
 
     private static MetadataRecord tokenOf(String user) {
         return MetadataRecord.newBuilder().setDelegationTokenChanged(DelegationTokenChanged.newBuilder()
-                .setTokenId("of-" + user).setOwner("User:" + user).setHmacDigest(ByteString.copyFromUtf8(user)))
+                .setTokenId("of-" + user).setOwner("User:" + user)
+                .setHmacDigest(ByteString.copyFromUtf8(user)))
                 .build();
     }
 

@@ -210,7 +210,9 @@ class ConnectionAuthenticationTest {
     void usersThatAreAddedAtRunTimeMayLogIn() throws ConfigException {
         String line = "org.apache.kafka.common.security.plain.PlainLoginModule required user_eve=\"secret\";";
         client.listener
-                .reconfigure(() -> new DynamicBrokerConfig(NodeConfigs.of("sasl.enabled.mechanisms=PLAIN"),
+                .reconfigure(() -> new DynamicBrokerConfig(NodeConfigs.of(
+                        "listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
+                        "sasl.enabled.mechanisms=PLAIN"),
                         Map.of("listener.name.client.plain.sasl.jaas.config", line), Map.of()));
         client.handshake(1, "PLAIN");
         client.authenticate("\0eve\0secret".getBytes(StandardCharsets.UTF_8));

@@ -40,7 +40,7 @@ class PeerAccessTest {
                 "controller.quorum.voters=1@localhost:9093",
                 "listeners=CONTROLLER://localhost:9093", "log.dirs=/data",
                 "authorizer.class.name=" + authorizer,
-                "super.users=User:root;User:admin");
+                authorizer.isEmpty() ? "" : "super.users=User:root;User:admin");
     }
 
     private void replay(MetadataRecord.Builder record) {

@@ -5,6 +5,7 @@ import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.produce.SchemaValidation;
 import io.tidemark.broker.registry.api.RegistryApplication;
 import io.tidemark.broker.registry.resolve.ParsedSchemas;
+import io.tidemark.broker.registry.store.ConfiguredIdFloor;
 import io.tidemark.broker.registry.store.ReplicatedSchemaLog;
 import io.tidemark.broker.registry.store.SchemaStore;
 import io.tidemark.broker.registry.store.StoreContext;
@@ -43,7 +44,8 @@ public final class RegistryService implements BrokerService {
 
     public RegistryService(BrokerContext context, FaultHandler faults, long heapBytes) {
         log = new ReplicatedSchemaLog(context);
-        store = new SchemaStore(new StoreContext(log, context.metadataShard(), context.io(), context.clock(),
+        store = new SchemaStore(new StoreContext(log, new ConfiguredIdFloor(context),
+                context.metadataShard(), context.io(), context.clock(),
                 context.randomness(), context.budgets().of(StateKind.SCHEMAS),
                 heapBytes / OVERDRAFT_HEAP_SHARE));
         schemas = new ParsedSchemas(SchemaParser::parse, heapBytes);

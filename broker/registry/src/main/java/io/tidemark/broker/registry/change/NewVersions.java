@@ -32,7 +32,8 @@ final class NewVersions {
     }
 
     static int nextId(RegistryImage image, String context) {
-        return increment(image.maxId(context), "ids of context '" + context + "'");
+        return increment(Math.max(image.maxId(context), image.idFloor()),
+                "ids of context '" + context + "'");
     }
 
     private static int increment(int last, String what) {

@@ -7,6 +7,7 @@ import io.tidemark.broker.registry.state.RegistryRecord.PutMode;
 import io.tidemark.broker.registry.state.RegistryRecord.PutVersion;
 import io.tidemark.broker.registry.state.RegistryRecord.RemoveVersion;
 import io.tidemark.broker.registry.state.RegistryRecord.ReserveIds;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -20,15 +21,16 @@ import org.pcollections.TreePSet;
  * @param configs those that are set, without what a scope inherits
  * @param modes likewise
  * @param maxIds the highest id that each context has ever used
+ * @param idFloor the id above which new ones begin in all contexts; it comes from the cluster, not from the records
  * @param unreadable the versions whose records are malformed, or of an unknown type; they must not be overwritten
  * @param settingsBytes the estimated heap of all but the versions
  */
 public record RegistryImage(VersionIndex versions, TreePMap<SubjectName, SubjectConfig> configs,
-        TreePMap<SubjectName, RegistryMode> modes, TreePMap<String, Integer> maxIds,
+        TreePMap<SubjectName, RegistryMode> modes, TreePMap<String, Integer> maxIds, int idFloor,
         TreePSet<VersionKey> unreadable, long settingsBytes) {
 
     public static final RegistryImage EMPTY = new RegistryImage(VersionIndex.EMPTY, TreePMap.empty(),
-            TreePMap.empty(), TreePMap.singleton(SubjectName.DEFAULT_CONTEXT, 0), TreePSet.empty(), 0);
+            TreePMap.empty(), TreePMap.singleton(SubjectName.DEFAULT_CONTEXT, 0), 0, TreePSet.empty(), 0);
 
     /** Returns the config that applies to a scope: each field from the nearest scope that sets it. */
     public SubjectConfig config(SubjectName scope) {
@@ -62,6 +64,15 @@ public record RegistryImage(VersionIndex versions, TreePMap<SubjectName, Subject
         return maxIds.getOrDefault(context, 0);
     }
 
+    /** Returns the highest id of all contexts. */
+    public int maxId() {
+        return Collections.max(maxIds.values());
+    }
+
+    public RegistryImage withIdFloor(int floor) {
+        return new RegistryImage(versions, configs, modes, maxIds, floor, unreadable, settingsBytes);
+    }
+
     /** Returns an estimate of the heap that it uses. */
     public long heapBytes() {
         return versions.heapBytes() + settingsBytes;
@@ -86,10 +97,10 @@ public record RegistryImage(VersionIndex versions, TreePMap<SubjectName, Subject
                 after(versions.inScope(scope).filter(SubjectVersion::isDeleted)
                         .<RegistryRecord>map(each -> new RemoveVersion(each.key())).toList());
             case PutConfig put ->
-                new RegistryImage(versions, set(configs, put.scope(), put.config()), modes, maxIds,
+                new RegistryImage(versions, set(configs, put.scope(), put.config()), modes, maxIds, idFloor,
                         unreadable, bytesAfter(configs, put.scope(), put.config()));
             case PutMode put ->
-                new RegistryImage(versions, configs, set(modes, put.scope(), put.mode()), maxIds,
+                new RegistryImage(versions, configs, set(modes, put.scope(), put.mode()), maxIds, idFloor,
                         unreadable, bytesAfter(modes, put.scope(), put.mode()));
             case ReserveIds(String context, int maxId) -> reserving(context, maxId);
         };
@@ -97,7 +108,7 @@ public record RegistryImage(VersionIndex versions, TreePMap<SubjectName, Subject
 
     /** Keeps the key and the id of a record that cannot be read from being used again. */
     public RegistryImage afterUnreadable(VersionKey key, int id) {
-        return new RegistryImage(versions, configs, modes, maxIds, unreadable.plus(key),
+        return new RegistryImage(versions, configs, modes, maxIds, idFloor, unreadable.plus(key),
                 settingsBytes + HeapEstimate.ofEntry(key.subject().toString()))
                 .reserving(key.subject().context(), id);
     }
@@ -109,12 +120,12 @@ public record RegistryImage(VersionIndex versions, TreePMap<SubjectName, Subject
     }
 
     private RegistryImage with(VersionIndex changed) {
-        return new RegistryImage(changed, configs, modes, maxIds, unreadable, settingsBytes);
+        return new RegistryImage(changed, configs, modes, maxIds, idFloor, unreadable, settingsBytes);
     }
 
     private RegistryImage reserving(String context, int id) {
         return new RegistryImage(versions, configs, modes, maxIds.plus(context, Math.max(id, maxId(context))),
-                unreadable,
+                idFloor, unreadable,
                 settingsBytes + (maxIds.containsKey(context) ? 0 : HeapEstimate.ofEntry(context)));
     }
 

@@ -38,7 +38,7 @@ final class ChangeBatch {
     ChangeBatch(StoreContext context, LoadedImage base, List<Pending<?>> changes) {
         this.context = context;
         this.base = base;
-        image = base.image();
+        image = base.image().withIdFloor(context.floor().get());
         for (Pending<?> each : changes) {
             if (!add(each))
                 break;

@@ -101,7 +101,7 @@ public final class ReplicatedSchemaLog implements SchemaLog {
         }
         if (cursor != null)
             LOG.warn("The topic {} was deleted, and the schema registry is empty; restore it with"
-                    + " 'tidemark schemas import' before a broker restarts, or ids may be given out again",
+                    + " 'tidemark schemas import'",
                     SchemaTopic.NAME);
         cursor = startingAt(Place.NO_TOPIC);
         return CompletableFuture.completedFuture(empty);

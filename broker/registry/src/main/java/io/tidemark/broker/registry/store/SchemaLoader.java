@@ -85,6 +85,7 @@ final class SchemaLoader {
                     context.clock().monotonicMs() - loadStartMs);
         if (loaded != null || chunk.isLast()) {
             loaded = new LoadedImage(after, chunk.end());
+            context.floor().cover(after.maxId());
             onLoaded.run();
         }
         follow();

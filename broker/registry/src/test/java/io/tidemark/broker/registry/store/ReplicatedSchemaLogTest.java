@@ -11,6 +11,8 @@ import io.tidemark.broker.net.link.LinkSecurity;
 import io.tidemark.broker.peer.BrokerCalls;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.produce.AppendCondition;
+import io.tidemark.broker.registry.state.RegistryChange;
+import io.tidemark.broker.registry.state.RegistryRecord;
 import io.tidemark.broker.registry.state.SubjectName;
 import io.tidemark.broker.registry.state.SubjectVersion;
 import io.tidemark.broker.service.BrokerContext;
@@ -27,8 +29,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
@@ -46,6 +50,7 @@ class ReplicatedSchemaLogTest {
 
     private final List<BrokerCalls> connections = new ArrayList<>();
     private final List<ReplicatedSchemaLog> logs = new ArrayList<>();
+    private final List<ApiMessage> forwarded = new CopyOnWriteArrayList<>();
     private TestBroker broker;
     @SuppressWarnings("NullAway.Init") // The broker provides it when it starts.
     private BrokerContext context;
@@ -55,7 +60,8 @@ class ReplicatedSchemaLogTest {
         broker = new TestBroker(root, it -> {
             context = new BrokerContext(it.config(), it.clock(), it.randomness(), it.metadataShard(), it.io(),
                     it.images(),
-                    it.replicas(), it.readings(), it.forwarding(), it.topics(), it.authorization(),
+                    it.replicas(), it.readings(), (_, _, body, _, _, _) -> forwarded.add(body),
+                    it.topics(), it.authorization(),
                     this::connect,
                     it.budgets());
             return List.of();
@@ -153,6 +159,28 @@ class ReplicatedSchemaLogTest {
     }
 
     @Test
+    void aNodeThatNeverSawTheDeletedTopicBeginsAboveTheFloorInEveryContext() throws Exception {
+        broker.setOnBrokers("schema.id.floor", "1000000");
+        broker.topic(SchemaTopic.NAME, 1, COMPACT);
+        SchemaStore store = newStore();
+
+        assertThat(List.of("a", "b", ":.lab:a"))
+                .map(each -> store.submit(SchemaStoreTest.register(each, each)).join().id())
+                .containsExactly(1_000_001, 1_000_002, 1_000_001);
+        assertThat(forwarded).isEmpty();
+    }
+
+    @Test
+    void anIdBeyondTheBlockThatADeletionSkipsRaisesTheFloor() throws Exception {
+        broker.topic(SchemaTopic.NAME, 1, COMPACT);
+
+        newStore().submit(_ -> new RegistryChange.Decided<>(
+                List.of(new RegistryRecord.ReserveIds(".lab", 7_000_042)), true)).join();
+
+        assertThat(forwarded).singleElement().asString().contains("schema.id.floor", "'7000000'");
+    }
+
+    @Test
     void nothingIsWrittenToATopicWithRetention() throws Exception {
         broker.topic(SchemaTopic.NAME, 1, Map.of("cleanup.policy", "compact,delete"));
 
@@ -202,7 +230,8 @@ class ReplicatedSchemaLogTest {
     private SchemaStore newStore(MemoryBudget budget) {
         logs.add(new ReplicatedSchemaLog(context));
         return new SchemaStore(
-                new StoreContext(logs.getLast(), context.metadataShard(), context.io(), context.clock(),
+                new StoreContext(logs.getLast(), new ConfiguredIdFloor(context),
+                        context.metadataShard(), context.io(), context.clock(),
                         context.randomness(), budget, 0));
     }
 

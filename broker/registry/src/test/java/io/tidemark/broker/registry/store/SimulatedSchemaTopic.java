@@ -52,7 +52,7 @@ public final class SimulatedSchemaTopic {
     /** Returns the store of a node that has just started. */
     public SchemaStore newNode(MemoryBudget budget) {
         return new SchemaStore(
-                new StoreContext(new Connection(), scheduler.shard("node"), scheduler.shard("pool"),
+                new StoreContext(new Connection(), new NoFloor(), scheduler.shard("node"), scheduler.shard("pool"),
                         scheduler.clock(), random, budget, OVERDRAFT_BYTES));
     }
 
@@ -87,6 +87,17 @@ public final class SimulatedSchemaTopic {
     private void add(List<SimpleRecord> records) {
         batches.put(endOffset, List.copyOf(records));
         endOffset += records.size();
+    }
+
+    /** This topic is never deleted. */
+    private static final class NoFloor implements IdFloor {
+        @Override
+        public int get() {
+            return 0;
+        }
+
+        @Override
+        public void cover(int maxId) {}
     }
 
     private final class Connection implements SchemaLog {

@@ -1,6 +1,6 @@
 package io.tidemark.common.config.key;
 
-/** The partitions and replicas of the coordinators' topics, which the controller creates. */
+/** The partitions and replicas of the coordinators' topics, which the controller creates, and the ids of schemas. */
 public final class InternalTopicKeys {
     static final KeyTable TABLE = KeyTable.ofNode("Internal topics");
 
@@ -53,6 +53,11 @@ public final class InternalTopicKeys {
             .changedFrom("2, and no share group works with fewer",
                     "Share groups work on a cluster of one or two brokers as well.")
             .served().doc("The minimum number of in-sync replicas of that topic.");
+
+    public static final ConfigKey<Integer> SCHEMA_ID_FLOOR = TABLE.count("schema.id.floor", 0).atLeast(0)
+            .dynamic().served().own()
+            .doc("New schemas get ids above this one. The cluster raises it when `_schemas` is deleted, so that no"
+                    + " id is used twice.");
 
     private InternalTopicKeys() {}
 }

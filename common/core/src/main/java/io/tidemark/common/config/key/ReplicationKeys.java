@@ -189,7 +189,8 @@ public final class ReplicationKeys {
     public static boolean isClusterWide(String name) {
         return bindsAllLeaders(name) || BalanceKeys.has(name)
                 || name.equals(DELETED_TOPIC_RETENTION_MS.name())
-                || name.equals(DELETED_TOPIC_MAX_COUNT.name());
+                || name.equals(DELETED_TOPIC_MAX_COUNT.name())
+                || name.equals(InternalTopicKeys.SCHEMA_ID_FLOOR.name());
     }
 
     /** Whether a broker's key decides what a change of leader may lose. */

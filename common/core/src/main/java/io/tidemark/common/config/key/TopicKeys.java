@@ -166,7 +166,8 @@ public final class TopicKeys {
             .flag("schema.payload.validation", false).own().served()
             .doc("Whether schema validation also decodes each key or value with its schema.");
     public static final ConfigKey<Boolean> DELETION_PROTECTION_ENABLE = TABLE
-            .flag("deletion.protection.enable", false).own().served()
+            .flag("deletion.protection.enable", false)
+            .defaultsTo(false, "false, but true for the cluster's own topics").own().served()
             .doc("Whether requests are refused that delete the topic, delete its records or shorten its retention.");
     public static final ConfigKey<Boolean> RETENTION_FROM_ARRIVAL_ENABLE = TABLE
             .inheriting("retention.from.arrival.enable", LogKeys.LOG_RETENTION_FROM_ARRIVAL_ENABLE).own()

@@ -1,6 +1,8 @@
 package io.tidemark.common.metadata.image;
 
+import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.record.ConfigChanged;
+import org.apache.kafka.common.internals.Topic;
 import org.pcollections.TreePMap;
 
 /**
@@ -17,10 +19,14 @@ public record ConfigsImage(TreePMap<ConfigResource, ConfigImage> byResource) {
         return config == null ? ConfigImage.EMPTY : config;
     }
 
-    /** Whether a topic has {@code deletion.protection.enable}, which has no default of the brokers. */
+    /**
+     * Whether a topic has {@code deletion.protection.enable}. The brokers have no default for it: where it is not set,
+     * only the cluster's own topics are protected.
+     */
     public boolean isProtected(String topic) {
         String text = of(ConfigResource.topic(topic)).value("deletion.protection.enable");
-        return text != null && Boolean.parseBoolean(text.strip());
+        return text == null ? Topic.isInternal(topic) || topic.equals(RegistryTopic.NAME)
+                : Boolean.parseBoolean(text.strip());
     }
 
     ConfigsImage changed(ConfigResource resource, ConfigChanged event) {

@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.config;
 
+import io.tidemark.common.config.key.InternalTopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigImage;
 import io.tidemark.common.metadata.image.QuorumRecovery;
@@ -49,8 +50,9 @@ public final class AlterConfigs implements Decision<AlterConfigsRequestData, Alt
             operations.add(ConfigOperation.set(config.name(), config.value()));
         }
         for (String key : now.entries().keySet()) {
-            // A tool that replaces all configs must not confirm a recovery by accident.
-            if (!kept.contains(key) && !key.equals(QuorumRecovery.UNCONFIRMED_CONFIG))
+            // A tool that replaces all configs must not confirm a recovery, or free schema ids, by accident.
+            if (!kept.contains(key) && !key.equals(QuorumRecovery.UNCONFIRMED_CONFIG)
+                    && !key.equals(InternalTopicKeys.SCHEMA_ID_FLOOR.name()))
                 operations.add(ConfigOperation.omitted(key));
         }
         return operations;

@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.config;
 
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.TopicDefaults;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The rules of {@code deletion.protection.enable}. It must be switched off by a request of its own. */
@@ -40,8 +42,9 @@ public final class DeletionProtection {
     }
 
     /** Refuses a change by which a protected topic would keep fewer records. */
-    static Optional<Refusal> refuseChange(String topic, TopicConfig before, TopicConfig after) {
-        return before.get(TopicKeys.DELETION_PROTECTION_ENABLE)
+    static Optional<Refusal> refuseChange(ClusterImage image, String topic, TopicConfig before,
+            TopicConfig after) {
+        return image.configs().isProtected(topic)
                 ? shortening(before, after).map(what -> refusal(topic, what)) : Optional.empty();
     }
 
@@ -55,11 +58,15 @@ public final class DeletionProtection {
                         ? new TopicDefaults(node, Map.of(), each) : new TopicDefaults(node, each, ofAll);
         TopicDefaults before = defaults.apply(was);
         TopicDefaults after = defaults.apply(values);
-        return image.configs().byResource().entrySet().stream()
-                .filter(each -> each.getKey().type() == ConfigResourceType.TOPIC
-                        && image.configs().isProtected(each.getKey().name()))
-                .flatMap(each -> refuseChange(each.getKey().name(), before.forTopic(each.getValue().values()),
-                        after.forTopic(each.getValue().values())).stream())
+        Stream<ConfigResource> own = InternalTopics.NAMES.stream()
+                .filter(each -> image.topics().topic(each) != null).map(ConfigResource::topic);
+        return Stream.concat(own, image.configs().byResource().keySet().stream())
+                .filter(each -> each.type() == ConfigResourceType.TOPIC
+                        && image.configs().isProtected(each.name()))
+                .flatMap(each -> {
+                    Map<String, String> set = image.configs().of(each).values();
+                    return refuseChange(image, each.name(), before.forTopic(set), after.forTopic(set)).stream();
+                })
                 .findFirst();
     }
 
@@ -75,7 +82,8 @@ public final class DeletionProtection {
         List<ConfigKey<Long>> limits = new ArrayList<>();
         if (policies.contains("delete"))
             limits.addAll(List.of(TopicKeys.RETENTION_MS, TopicKeys.RETENTION_BYTES));
-        if (policies.contains("compact"))
+        // The cluster's own topics need only the newest record of a key, and must not pin the brokers' defaults.
+        if (policies.contains("compact") && before.get(TopicKeys.DELETION_PROTECTION_ENABLE))
             limits.addAll(List.of(TopicKeys.MIN_COMPACTION_LAG_MS, TopicKeys.DELETE_RETENTION_MS));
         return limits.stream().filter(key -> limit(after, key) < limit(before, key)).findFirst()
                 .map(key -> "a lower " + key.name());

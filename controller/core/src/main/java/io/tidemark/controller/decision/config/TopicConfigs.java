@@ -77,6 +77,6 @@ public final class TopicConfigs {
         return TopicRules.changeProblem(topic, with(before), with(after))
                 .or(() -> SchedulerRules.changeProblem(with(before), with(after)))
                 .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem))
-                .or(() -> DeletionProtection.refuseChange(topic, with(before), with(after)));
+                .or(() -> DeletionProtection.refuseChange(image, topic, with(before), with(after)));
     }
 }

@@ -25,6 +25,7 @@ import io.tidemark.common.mirror.CopyAdjustments;
 import io.tidemark.common.mirror.MirrorRecopy;
 import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.config.DeletionProtection;
+import io.tidemark.controller.decision.config.LostSchemaIds;
 import io.tidemark.controller.decision.config.SchedulerRules;
 import io.tidemark.controller.decision.config.TopicConfigs;
 import java.util.ArrayList;
@@ -138,7 +139,8 @@ final class TopicTransitions {
                     + ", and may have records that exist only here.");
         return DeletionProtection.refuseDeletion(batch.image(), topic.name())
                 .or(() -> batch.add(List.of(MetadataRecord.newBuilder()
-                        .setTopicDeleted(TopicDeleted.newBuilder().setTopicId(id)).build())));
+                        .setTopicDeleted(TopicDeleted.newBuilder().setTopicId(id)).build())))
+                .or(() -> batch.add(LostSchemaIds.skip(batch.image(), topic.name())));
     }
 
     private Optional<Refusal> forget(String topic) {

@@ -15,6 +15,7 @@ import io.tidemark.controller.decision.Decision;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.config.DeletionProtection;
+import io.tidemark.controller.decision.config.LostSchemaIds;
 import io.tidemark.controller.decision.config.TopicConfigs;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -123,6 +124,7 @@ public final class DeleteTopics implements Decision<DeleteTopicsRequestData, Del
     private static Optional<Refusal> addDeletion(ClusterImage image, TopicImage topic,
             MetadataRecord deletion, BoundedBatch batch) {
         List<MetadataRecord> records = new ArrayList<>(List.of(deletion));
+        records.addAll(LostSchemaIds.skip(image, topic.name()));
         MirrorChanged mirror = promotedFrom(image, topic);
         if (mirror != null) {
             if (image.mirrors().movedTopics(mirror.getName()).size() >= MAX_MOVED_TOPICS)

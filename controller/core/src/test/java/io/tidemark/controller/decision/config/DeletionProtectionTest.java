@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.config;
 
+import static io.tidemark.common.metadata.image.ConfigResource.CLUSTER_DEFAULT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -18,11 +19,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DeletionProtectionTest {
     private ClusterImage image = ClusterImages.withTopic(ClusterImages.ofBrokers(1), "orders", 0)
@@ -80,5 +83,61 @@ class DeletionProtectionTest {
 
         assertThat(alter(ConfigResource.Type.TOPIC, "orders", "deletion.protection.enable=true"))
                 .isEqualTo(Errors.INVALID_CONFIG);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"__consumer_offsets", "__transaction_state", "__share_group_state", "_schemas"})
+    void theClustersOwnTopicsAreProtectedUntilThatIsSwitchedOff(String topic) {
+        image = ClusterImages.withTopic(image, topic, 0).replay(Events.featureLevel("metadata.version", 3));
+        set(topic, "cleanup.policy", "compact");
+
+        assertThat(delete(topic)).isEqualTo(Errors.POLICY_VIOLATION);
+        assertThat(alter(ConfigResource.Type.TOPIC, topic, "cleanup.policy=delete")).isNotEqualTo(Errors.NONE);
+        assertThat(alter(ConfigResource.Type.TOPIC, topic, "deletion.protection.enable=false"))
+                .isEqualTo(Errors.NONE);
+
+        set(topic, "deletion.protection.enable", "false");
+        assertThat(delete(topic)).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void theClustersOwnTopicsPinNoDefaultOfCompactionButThePolicyThatTheyInherit() {
+        image = ClusterImages.withTopic(ClusterImages.ofBrokers(1), "_schemas", 0).replay(
+                Events.config(ConfigResourceType.CLUSTER_DEFAULT, "", Map.of("log.cleanup.policy", "compact")));
+
+        assertThat(alter(ConfigResource.Type.BROKER, "", "log.cleaner.delete.retention.ms=1 log.retention.ms=1"))
+                .isEqualTo(Errors.NONE);
+        assertThat(alter(ConfigResource.Type.BROKER, "", "log.cleanup.policy=delete"))
+                .isEqualTo(Errors.POLICY_VIOLATION);
+    }
+
+    @Test
+    void eachDeletionOfTheSchemasSkipsTheirIdsAndReplacingAllConfigsDoesNotUndoThat() {
+        for (int i = 0; i < 2; i++) {
+            image = ClusterImages.withTopic(image, "_schemas", 0);
+            set("_schemas", "deletion.protection.enable", "false");
+            assertThat(delete("_schemas")).isEqualTo(Errors.NONE);
+        }
+        AlterConfigsRequestData nothing = new AlterConfigsRequestData();
+        nothing.resources().add(new AlterConfigsRequestData.AlterConfigsResource()
+                .setResourceType(ConfigResource.Type.BROKER.id()).setResourceName(""));
+        apply(new AlterConfigs().decide(image, nothing, ClusterImages.context()));
+
+        assertThat(image.configs().of(CLUSTER_DEFAULT).value("schema.id.floor")).isEqualTo("2000000");
+    }
+
+    private void set(String topic, String key, String value) {
+        image = image.replay(Events.config(ConfigResourceType.TOPIC, topic, Map.of(key, value)));
+    }
+
+    private Errors delete(String topic) {
+        return Errors.forCode(apply(new DeleteTopics().decide(image,
+                new DeleteTopicsRequestData().setTopicNames(List.of(topic)), ClusterImages.context()))
+                .responses().find(topic).errorCode());
+    }
+
+    private <R> R apply(ControllerResult<R> result) {
+        image = image.replay(result.records(), image.endOffset()).after();
+        return result.response();
     }
 }

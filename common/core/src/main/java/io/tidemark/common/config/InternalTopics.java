@@ -11,7 +11,7 @@ import org.apache.kafka.common.internals.Topic;
 
 /**
  * The replication factors of the topics in which brokers keep their own state. A factor that is set applies as it is;
- * only the default follows the number of brokers.
+ * only the default follows the number of brokers. New topics of clients get their factor by the same rule.
  */
 public final class InternalTopics {
     private static final Map<String, ConfigKey<Integer>> FACTOR_KEYS = Map.of(
@@ -32,7 +32,15 @@ public final class InternalTopics {
 
     /** Returns the factor that a node sets for one of {@link #NAMES}; empty if it has the default. */
     public static OptionalInt configuredFactor(String topic, NodeConfig node) {
-        ConfigKey<Integer> key = factorKey(topic);
+        return configured(factorKey(topic), node);
+    }
+
+    /** Returns the value of a key for a replication factor in a cluster with that many brokers. */
+    public static int factor(ConfigKey<Integer> key, NodeConfig node, int brokers) {
+        return configured(key, node).orElse(defaultFactor(brokers));
+    }
+
+    private static OptionalInt configured(ConfigKey<Integer> key, NodeConfig node) {
         return node.source(key) == ConfigSource.DEFAULT_CONFIG ? OptionalInt.empty()
                 : OptionalInt.of(node.get(key));
     }

@@ -36,8 +36,7 @@ record NodeProperties(QuorumLine quorum, String firstUsers, int nodeCount) {
     private String replicas() {
         return nodeCount >= REPLICAS ? """
                 default.replication.factor=3
-                min.insync.replicas=2""" : """
-                default.replication.factor=1""";
+                min.insync.replicas=2""" : "# A new topic gets a replica on each broker, up to three.";
     }
 
     private String listeners(PlannedNode node, boolean isController) {

@@ -12,6 +12,7 @@ import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.NodeKeys;
+import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -146,7 +147,9 @@ public final class DescribeConfigsApi
         Map<String, String> own = image.configs().of(ConfigResource.broker(node.nodeId())).values();
         return add(result, resource, request, Stream.concat(
                 DynamicConfigKeys.BROKER.all().stream()
-                        .map(key -> DescribedConfig.ofBroker(key, node, own, cluster)),
+                        .map(key -> key.name().equals(ReplicationKeys.DEFAULT_REPLICATION_FACTOR.name())
+                                ? DescribedConfig.ofDefaultFactor(node, image.brokers().byId().size())
+                                : DescribedConfig.ofBroker(key, node, own, cluster)),
                 ofListeners(own, cluster)));
     }
 

@@ -2,10 +2,12 @@ package io.tidemark.broker.api.cluster;
 
 import io.tidemark.common.config.ConfigSource;
 import io.tidemark.common.config.ConfigSynonyms;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.TopicConfig.Synonym;
 import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.Scope;
 import io.tidemark.common.config.key.TopicKeys;
 import java.util.List;
@@ -56,6 +58,16 @@ record DescribedConfig<T>(String name, ConfigKey<T> key, Optional<String> value,
             Map<String, String> cluster) {
         return of(key.name(), key, ConfigSynonyms.ofBroker(key, node, own, cluster).stream()
                 .dropWhile(each -> !each.name().equals(key.name())).toList());
+    }
+
+    /** Describes {@code default.replication.factor} as it applies now, since tools create topics with that value. */
+    static DescribedConfig<Integer> ofDefaultFactor(NodeConfig node, int brokers) {
+        ConfigKey<Integer> key = ReplicationKeys.DEFAULT_REPLICATION_FACTOR;
+        int standard = InternalTopics.defaultFactor(brokers);
+        return of(key.name(), key, ConfigSynonyms.ofBroker(key, node, Map.of(), Map.of()).stream()
+                .map(each -> each.source() != ConfigSource.DEFAULT_CONFIG ? each
+                        : new Synonym<>(each.source(), each.name(), standard, key.reportedValue(standard)))
+                .toList());
     }
 
     /** Describes a broker's config that is set for one listener. */

@@ -12,6 +12,7 @@ import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
@@ -141,9 +142,10 @@ final class OwnCluster {
 
     /** Returns that of a new copy: the mirror's, or else the source's as far as it fits, but at least the default. */
     int replicationFactor(MirrorChanged mirror, int atSource) {
+        int brokers = image().brokers().all().size();
         return mirror.getReplicationFactor() > 0 ? mirror.getReplicationFactor()
-                : Math.max(config.get(ReplicationKeys.DEFAULT_REPLICATION_FACTOR),
-                        Math.min(atSource, image().brokers().all().size()));
+                : Math.max(InternalTopics.factor(ReplicationKeys.DEFAULT_REPLICATION_FACTOR, config, brokers),
+                        Math.min(atSource, brokers));
     }
 
     /** Returns the free space of all unfenced brokers. */

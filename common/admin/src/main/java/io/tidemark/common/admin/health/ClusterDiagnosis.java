@@ -83,6 +83,7 @@ public final class ClusterDiagnosis {
         findings.addAll(BackpressureFindings.of(cluster, brokers));
         findings.addAll(AcksFindings.of(cluster));
         findings.addAll(InternalTopicFindings.of(cluster));
+        findings.addAll(SingleCopyFindings.of(cluster));
         racks().ifPresent(racks -> findings.addAll(racks.findings()));
         findings.addAll(withoutReserve());
         findings.sort(Comparator.comparing(HealthFinding::severity));
@@ -148,9 +149,10 @@ public final class ClusterDiagnosis {
                 "Add a replica, or lower min.insync.replicas, if that matters."));
     }
 
+    /** A single replica has a finding of its own, since no lower minimum helps it. */
     private static boolean isWithoutReserve(PartitionHealth state) {
         Integer required = state.minInsyncReplicas();
-        return state.condition() == PartitionCondition.IN_SYNC && required != null
+        return state.condition() == PartitionCondition.IN_SYNC && required != null && required > 1
                 && state.partition().replicas().size() == required;
     }
 

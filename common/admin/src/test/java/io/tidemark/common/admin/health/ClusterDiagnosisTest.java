@@ -305,6 +305,16 @@ class ClusterDiagnosisTest {
     }
 
     @Test
+    void aTopicWithOneReplicaAmongThreeBrokersGetsTheRiskAndTheCommand() {
+        HealthFinding single = only(new ClusterFixture()
+                .partition(new ObservedPartition("orders", 0, 1, List.of(1), List.of(1)), 1).findings());
+
+        assertThat(single.code()).isEqualTo("singleCopy");
+        assertThat(single.text()).contains("orders has only one replica", "loss of one disk",
+                "'tidemark reassign run --topics orders --replicas 3 ");
+    }
+
+    @Test
     void aHundredThousandPartitionsGiveAShortText() {
         ClusterFixture fixture = new ClusterFixture().topic("copying", 50_000, 1, 1, 3)
                 .topic("stopped", 50_000, 1, 1);

@@ -17,9 +17,8 @@ final class TopicSizes {
 
     /** @param brokers the number of registered brokers, cordoned ones included: a cordon must not lower the result */
     static int replicationFactor(String topic, NodeConfig config, int brokers) {
-        return InternalTopics.NAMES.contains(topic)
-                ? InternalTopics.configuredFactor(topic, config).orElse(InternalTopics.defaultFactor(brokers))
-                : config.get(ReplicationKeys.DEFAULT_REPLICATION_FACTOR);
+        return InternalTopics.factor(InternalTopics.NAMES.contains(topic) ? InternalTopics.factorKey(topic)
+                : ReplicationKeys.DEFAULT_REPLICATION_FACTOR, config, brokers);
     }
 
     private static ConfigKey<Integer> partitionsKey(String topic) {

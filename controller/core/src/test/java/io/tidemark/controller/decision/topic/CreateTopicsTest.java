@@ -68,7 +68,17 @@ class CreateTopicsTest {
         assertThat(byFile.replicationFactor()).isEqualTo((short) 2);
         CreatableTopicResult byDefault = only(decide(THREE, topic("t", -1, -1)));
         assertThat(byDefault.numPartitions()).isEqualTo(1);
-        assertThat(byDefault.replicationFactor()).isEqualTo((short) 1);
+        assertThat(byDefault.replicationFactor()).isEqualTo((short) 3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 2", "5, 3"})
+    void withoutASettingATopicHasAReplicaOnEachBrokerUpToThree(int brokers, short replicas) {
+        ClusterImage image = ClusterImages.ofBrokers(brokers);
+
+        assertThat(only(decide(image, topic("t", -1, -1))).replicationFactor()).isEqualTo(replicas);
+        assertThat(only(new CreateTopics().decide(image, request(topic("t", -1, -1)),
+                ClusterImages.context("default.replication.factor=1"))).replicationFactor()).isOne();
     }
 
     @Test

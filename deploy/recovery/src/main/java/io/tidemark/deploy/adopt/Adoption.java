@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param progress gets lines for the operator while the logs are scanned
  */
 public record Adoption(Disk disk, NodeConfig config, Consumer<String> progress) {
-    private static final int KAFKAS_MIN_INSYNC_REPLICAS = 1;
     private static final long PROGRESS_BYTES = 1L << 30;
 
     /** Checks what one node can know. Takes no lock, so Kafka may be running. */
@@ -88,7 +87,7 @@ public record Adoption(Disk disk, NodeConfig config, Consumer<String> progress) 
             throws IOException, CorruptStateFileException, CommandException {
         KafkaMetadata metadata = new KafkaMetadata(TokenSecret.of(config));
         NodeReport.Quorum quorum = KafkaMetadataLog.read(disk, directories.kafkaLog(), metadata);
-        int minIsr = config.get(ReplicationKeys.MIN_INSYNC_REPLICAS).orElse(KAFKAS_MIN_INSYNC_REPLICAS);
+        int minIsr = config.get(ReplicationKeys.MIN_INSYNC_REPLICAS).orElse(NodeReport.Broker.UNSET);
         NodeReport report = new NodeReport(directories.ofMetadata().clusterId(), config.nodeId(), quorum,
                 config.roles().contains(NodeConfig.Role.CONTROLLER)
                         ? FirstSnapshot.voter(config, directories.ofMetadata().directoryId()) : null,

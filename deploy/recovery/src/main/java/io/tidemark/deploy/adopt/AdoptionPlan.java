@@ -10,12 +10,16 @@ import io.tidemark.common.metadata.image.ImageReplay;
 import io.tidemark.common.metadata.image.ImageWriter;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.record.ClusterFormed;
+import io.tidemark.common.metadata.record.ConfigChanged;
+import io.tidemark.common.metadata.record.ConfigEntry;
+import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.raft.FirstSnapshot;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -26,6 +30,8 @@ import java.util.Set;
 record AdoptionPlan(String id, ClusterImage image) {
     private static final int ID_BYTES = 8;
     private static final String MIN_ISR = TopicKeys.MIN_INSYNC_REPLICAS.name();
+    private static final int KAFKAS_MIN_ISR = 1;
+    private static final String ELIGIBLE_REPLICAS = "eligible.leader.replicas.version";
 
     static AdoptionPlan of(ClusterReports reports) throws CommandException {
         ImageReplay replay = new ImageReplay(ClusterImage.EMPTY);
@@ -60,9 +66,7 @@ record AdoptionPlan(String id, ClusterImage image) {
         reports.voters().forEach(each -> records.add(MetadataRecord.newBuilder().setVoterAdded(each)));
         KnownFeatures.OF_NEW_CLUSTERS.forEach((name, level) -> records.add(KafkaSettings.featureRecord(name,
                 keepsKafkasLevel(name, reports.kafka()) ? reports.kafka().features().level(name) : level)));
-        if (reports.kafka().configs().of(ConfigResource.CLUSTER_DEFAULT).value(MIN_ISR) == null)
-            records.add(KafkaSettings.configRecord(ConfigResource.CLUSTER_DEFAULT, MIN_ISR,
-                    minInsyncReplicas(reports)));
+        minInsyncReplicas(reports).ifPresent(records::add);
         return records;
     }
 
@@ -73,10 +77,25 @@ record AdoptionPlan(String id, ClusterImage image) {
         return !feature.equals(KnownFeatures.METADATA_VERSION);
     }
 
-    /** Our default is higher than Kafka's, and would refuse writes that Kafka accepted. */
-    private static String minInsyncReplicas(ClusterReports reports) throws CommandException {
-        List<Integer> values = reports.brokers().values().stream().map(NodeReport.Broker::minInsyncReplicas)
-                .distinct().toList();
+    /**
+     * Keeps a value that the operator has set, and leaves out Kafka's default, with which an acknowledged record may be
+     * on one disk only. With eligible leader replicas, Kafka itself stores that default as a config of all brokers.
+     */
+    private static Optional<MetadataRecord.Builder> minInsyncReplicas(ClusterReports reports)
+            throws CommandException {
+        String stored = reports.kafka().configs().of(ConfigResource.CLUSTER_DEFAULT).value(MIN_ISR);
+        if (reports.brokers().values().stream().anyMatch(each -> each.minInsyncReplicas() != NodeReport.Broker.UNSET))
+            return stored != null ? Optional.empty()
+                    : Optional.of(KafkaSettings.configRecord(ConfigResource.CLUSTER_DEFAULT, MIN_ISR, inFiles(reports)));
+        if (!Integer.toString(KAFKAS_MIN_ISR).equals(stored) || reports.kafka().features().level(ELIGIBLE_REPLICAS) == 0)
+            return Optional.empty();
+        return Optional.of(MetadataRecord.newBuilder().setConfigChanged(ConfigChanged.newBuilder()
+                .setType(ConfigResourceType.CLUSTER_DEFAULT).addEntries(ConfigEntry.newBuilder().setKey(MIN_ISR))));
+    }
+
+    private static String inFiles(ClusterReports reports) throws CommandException {
+        List<Integer> values = reports.brokers().values().stream()
+                .map(each -> Math.max(each.minInsyncReplicas(), KAFKAS_MIN_ISR)).distinct().toList();
         if (values.size() != 1)
             throw new CommandException("The brokers' files have the values " + values + " of " + MIN_ISR
                     + ": give all the same one, and prepare them again.");

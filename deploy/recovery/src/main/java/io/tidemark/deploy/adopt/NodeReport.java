@@ -35,8 +35,10 @@ record NodeReport(String clusterId, int nodeId, Quorum quorum, @Nullable VoterAd
                 .thenComparingLong(Quorum::endOffset);
     }
 
-    /** @param minInsyncReplicas the value in the broker's file, or Kafka's default */
-    record Broker(int minInsyncReplicas, List<Uuid> directories, List<KafkaLogs.End> replicas) {}
+    /** @param minInsyncReplicas the value in the broker's file, or {@link #UNSET} */
+    record Broker(int minInsyncReplicas, List<Uuid> directories, List<KafkaLogs.End> replicas) {
+        static final int UNSET = 0;
+    }
 
     ClusterImage image() throws CommandException {
         try {

@@ -43,9 +43,11 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -97,7 +99,7 @@ class AdoptionTest {
     }
 
     @Test
-    void idsEpochsAndKafkasDefaultsContinueAndARetiredBrokerIsDropped() throws Exception {
+    void idsEpochsAndKafkasFeaturesContinueAndARetiredBrokerIsDropped() throws Exception {
         one.setMetadata(new KafkaHistory().feature("share.version", 1).broker(4));
 
         ClusterImage image = adoptAll();
@@ -107,8 +109,7 @@ class AdoptionTest {
         assertThat(image.brokers().all()).allMatch(BrokerImage::isFenced).extracting(BrokerImage::epoch)
                 .containsExactly(101L, 102L, 103L);
         assertThat(orders(image).leaderEpoch()).isEqualTo(5);
-        assertThat(image.configs().of(ConfigResource.CLUSTER_DEFAULT).value("min.insync.replicas"))
-                .isEqualTo("1");
+        assertThat(image.configs().of(ConfigResource.CLUSTER_DEFAULT).value("min.insync.replicas")).isNull();
         assertThat(image.features().level("group.version")).isOne();
         assertThat(image.features().level("share.version")).isOne();
         assertThat(image.features().level("transaction.version")).isZero();
@@ -375,6 +376,20 @@ class AdoptionTest {
         ((SimulatedDisk) reports.disk()).flipBit(reports.path().resolve("node-2.report"), 500);
 
         assertAdoptionRefused("checksum");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', , 0, ", "'', 1, 1, ", "'', 1, 0, 1", "'', 2, 1, 2", "min.insync.replicas=1, , 0, 1",
+        "min.insync.replicas=1, 1, 1, 1", "min.insync.replicas=1, 2, 0, 2"})
+    void minInsyncReplicasContinuesOnlyIfTheOperatorHasSetIt(String inFiles, @Nullable String stored,
+            int eligibleReplicasLevel, @Nullable String adopted) throws Exception {
+        List.of(one, two, three).forEach(each -> each.settings = inFiles);
+        KafkaHistory history = new KafkaHistory().nextEpoch().configOfBrokers("min.insync.replicas", stored);
+        one.setMetadata(eligibleReplicasLevel == 0 ? history
+                : history.feature("eligible.leader.replicas.version", eligibleReplicasLevel));
+
+        assertThat(adoptAll().configs().of(ConfigResource.CLUSTER_DEFAULT).value("min.insync.replicas"))
+                .isEqualTo(adopted);
     }
 
     @Test

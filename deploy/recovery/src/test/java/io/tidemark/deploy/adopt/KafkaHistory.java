@@ -45,6 +45,11 @@ final class KafkaHistory {
                 .nullableCompactString(value).varint(0));
     }
 
+    KafkaHistory configOfBrokers(String key, @Nullable String value) {
+        return add(4, 0, out -> out.int8(4).compactString("").compactString(key)
+                .nullableCompactString(value).varint(0));
+    }
+
     KafkaHistory acl(int id, String host) {
         return add(18, 0, out -> out.uuid(new Uuid(3, id)).int8(2).compactString("orders").int8(3)
                 .compactString("User:ann").compactString(host).int8(3).int8(3).varint(0));

@@ -37,7 +37,7 @@ class AdoptionIT {
     @Test
     void recordsOffsetsAndRightsAreAsBeforeAndTheClientsContinue() throws Exception {
         try (SecuredKafka kafka = SecuredKafka.start(directory, AdoptionPage.KAFKA, 3,
-                TidemarkCluster.PATIENT);
+                TidemarkCluster.PATIENT + "min.insync.replicas=1\n");
                 AdoptionPage page = new AdoptionPage(kafka.cluster().nodes().stream()
                         .map(node -> kafka.properties(node).getParent()).toList());
                 MigrationWorkload workload = new MigrationWorkload(directory)) {

@@ -6,6 +6,7 @@ import io.tidemark.broker.coordinator.CoordinatorRuntime.Query;
 import io.tidemark.broker.coordinator.CoordinatorRuntime.QueryCallback;
 import io.tidemark.broker.coordinator.CoordinatorRuntime.Request;
 import io.tidemark.broker.group.budget.GroupBudgets;
+import io.tidemark.broker.group.offset.AddedPartitions;
 import io.tidemark.broker.group.offset.OffsetPlaces;
 import io.tidemark.broker.group.share.ShareStateRequest;
 import io.tidemark.broker.group.share.StateCalls;
@@ -50,6 +51,9 @@ public final class GroupCoordinators {
     private final CoordinatorRuntime<GroupStateMachine, GroupsState, GroupRecord> runtime;
     private final Executor io;
 
+    /** For coordinators that begin later. Written by the shard that applies the metadata. */
+    private volatile List<AddedPartitions> recentAdditions = List.of();
+
     /**
      * Creates coordinators that start when this broker begins to lead their partitions.
      *
@@ -67,7 +71,13 @@ public final class GroupCoordinators {
         StateCalls calls = new StateCalls(states, this::onResult);
         CoordinatorKind<GroupStateMachine, GroupsState, GroupRecord> kind = new CoordinatorKind<>(
                 Topic.GROUP_METADATA_TOPIC_NAME, new GroupLogFormat(),
-                _ -> new GroupStateMachine(settings, images, randomness, calls, budgets), compression,
+                _ -> {
+                    GroupStateMachine machine = new GroupStateMachine(settings, images, randomness, calls,
+                            budgets);
+                    machine.offsets().newPartitions()
+                            .inherit(AddedPartitions.recent(recentAdditions, clock.wallMs()));
+                    return machine;
+                }, compression,
                 config.get(GroupKeys.OFFSETS_COMMIT_TIMEOUT_MS),
                 config.get(GroupKeys.OFFSETS_LOAD_BUFFER_SIZE));
         runtime = new CoordinatorRuntime<>(kind.charging(budgets.offsets(), GroupsState::offsetBytes)
@@ -130,6 +140,16 @@ public final class GroupCoordinators {
     public void keptTopics(Consumer<Stream<Uuid>> done) {
         committedStates((states, _) -> done
                 .accept(states.stream().flatMap(each -> OffsetPlaces.hiddenTopics(each.state()))));
+    }
+
+    /** Lets the groups that read these topics begin at offset 0 there. Called on the shard that applies the metadata. */
+    public void onPartitionsAdded(List<AddedPartitions> added) {
+        if (added.isEmpty())
+            return;
+        recentAdditions = AddedPartitions.recent(
+                Stream.concat(recentAdditions.stream(), added.stream()).toList(),
+                added.getLast().atMs());
+        runtime.submitToAll((machine, step) -> machine.offsets().newPartitions().add(added, step));
     }
 
     /** Deletes or hides what is stored about deleted topics, so that a new topic with the same name starts without any. */

@@ -9,7 +9,9 @@ import io.tidemark.broker.group.lag.EndOffsets;
 import io.tidemark.broker.group.lag.GroupLag;
 import io.tidemark.broker.group.lag.GroupsStatus;
 import io.tidemark.broker.group.lag.RemotePartitions;
+import io.tidemark.broker.group.offset.AddedPartitions;
 import io.tidemark.broker.group.state.GroupKeys;
+import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.replica.MetadataCache;
@@ -17,6 +19,7 @@ import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.share.ShareStateStore;
 import io.tidemark.broker.transactional.TransactionVerification;
+import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
 import java.util.List;
@@ -33,6 +36,9 @@ public final class GroupService implements BrokerService {
     private final Peers leaders;
     private final GroupLag lag;
     private final GroupsStatus status;
+
+    /** The epoch of this process's first registration; -1 before it. */
+    private long firstEpoch = -1;
 
     /**
      * Creates coordinators that start when this broker begins to lead their partitions.
@@ -89,8 +95,30 @@ public final class GroupService implements BrokerService {
     }
 
     @Override
+    public void begin() {
+        if (GroupSettings.of(context.config()).offsetsRetentionMs() == GroupSettings.NO_EXPIRY)
+            new PeriodicEviction(context, groups,
+                    new EndOffsets(context.metadataShard(), leaders, context.images()))
+                    .schedule();
+    }
+
+    @Override
+    public void onRegistered(long epoch) {
+        if (firstEpoch < 0)
+            firstEpoch = epoch;
+    }
+
+    @Override
     public void onDelta(ClusterDelta delta) {
         groups.onDelta(delta);
+        if (isCurrent(delta) && context.config().get(GroupKeys.OFFSETS_NEW_PARTITIONS_ENABLE))
+            groups.onPartitionsAdded(AddedPartitions.in(delta, context.clock().wallMs()));
+    }
+
+    /** Returns false for a change from before this process, which it only catches up with, and which may be days old. */
+    private boolean isCurrent(ClusterDelta delta) {
+        BrokerImage self = delta.before().brokers().broker(context.images().brokerId());
+        return firstEpoch >= 0 && self != null && self.epoch() >= firstEpoch;
     }
 
     @Override

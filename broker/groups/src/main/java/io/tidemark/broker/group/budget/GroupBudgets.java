@@ -20,6 +20,9 @@ public record GroupBudgets(MemoryBudget offsets, MemoryBudget groups) {
     /** The pending offsets that each coordinator may hold however full the budget is, so that transactions go on. */
     static final int ORDINARY_PENDING_BYTES = 256 << 10;
 
+    /** From this use on, idle groups are evicted. It is below the use at which deleted topics are purged early. */
+    private static final int SCARCE_PERCENT = 75;
+
     /** What state is needed for, which decides how far it may overdraw a budget. */
     public enum Need {
         /** A group that does not exist, or the first offsets of a group. */
@@ -42,6 +45,15 @@ public record GroupBudgets(MemoryBudget offsets, MemoryBudget groups) {
 
     public static GroupBudgets of(MemoryBudgets budgets) {
         return new GroupBudgets(budgets.of(StateKind.OFFSETS), budgets.of(StateKind.GROUPS));
+    }
+
+    /** Returns whether idle groups should make room. */
+    public boolean isScarce() {
+        return isScarce(offsets) || isScarce(groups);
+    }
+
+    private static boolean isScarce(MemoryBudget budget) {
+        return budget.usedBytes() > budget.limitBytes() / 100 * SCARCE_PERCENT;
     }
 
     public boolean admitsOffsets(long bytes, Need need) {

@@ -1,5 +1,6 @@
 package io.tidemark.broker.group.lag;
 
+import io.tidemark.broker.group.committed.LogBounds;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Shard;
@@ -10,10 +11,11 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 
-/** Asks the leaders of partitions for their high watermarks, for one request. Thread-safe. */
+/** Asks the leaders of partitions for the ends of their logs, for one request. Thread-safe. */
 public final class EndOffsets {
     private final Shard shard;
     private final Peers peers;
@@ -33,15 +35,27 @@ public final class EndOffsets {
      * @param callback called once, on any thread
      */
     public void find(Map<TopicIdPartition, Long> offsets, Consumer<Map<TopicIdPartition, Long>> callback) {
-        shard.dispatch(() -> ask(offsets, callback), () -> callback.accept(Map.of()));
+        find(offsets, PartitionEnds::highWatermark, callback);
     }
 
-    private void ask(Map<TopicIdPartition, Long> offsets, Consumer<Map<TopicIdPartition, Long>> callback) {
+    /** As {@link #find(Map, Consumer)}, with the log start offsets. */
+    public void findBounds(Map<TopicIdPartition, Long> offsets,
+            Consumer<Map<TopicIdPartition, LogBounds>> callback) {
+        find(offsets, ends -> new LogBounds(ends.logStartOffset(), ends.highWatermark()), callback);
+    }
+
+    private <T> void find(Map<TopicIdPartition, Long> offsets, Function<PartitionEnds, T> result,
+            Consumer<Map<TopicIdPartition, T>> callback) {
+        shard.dispatch(() -> ask(offsets, result, callback), () -> callback.accept(Map.of()));
+    }
+
+    private <T> void ask(Map<TopicIdPartition, Long> offsets, Function<PartitionEnds, T> result,
+            Consumer<Map<TopicIdPartition, T>> callback) {
         Map<TopicIdPartition, NavigableSet<Long>> wanted = new LinkedHashMap<>();
         offsets.forEach((each, offset) -> wanted.put(each, new TreeSet<>(List.of(offset))));
         LeaderQueries.run(shard, peers, images.get(), wanted, _ -> Map.of(), false, results -> {
-            Map<TopicIdPartition, Long> found = new HashMap<>();
-            results.forEach((each, ends) -> found.put(each, ends.highWatermark()));
+            Map<TopicIdPartition, T> found = new HashMap<>();
+            results.forEach((each, ends) -> found.put(each, result.apply(ends)));
             callback.accept(found);
         });
     }

@@ -26,14 +26,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class OffsetFetches {
     private static final long NOTHING_COMMITTED = -1;
+    private static final CommittedOffset ZERO = new CommittedOffset(0, CommittedOffset.NO_LEADER_EPOCH, "",
+            CommittedOffset.NO_TIMESTAMP, CommittedOffset.NO_TIMESTAMP, Uuid.ZERO_UUID,
+            CommittedOffset.NOT_ON_COPY);
 
     private final Map<TopicPartition, CommittedOffset> offsets;
     private final Predicate<TopicPartition> isUnstable;
+    private final Predicate<TopicPartition> beginsAtZero;
 
     private OffsetFetches(Map<TopicPartition, CommittedOffset> offsets,
-            Predicate<TopicPartition> isUnstable) {
+            Predicate<TopicPartition> isUnstable, Predicate<TopicPartition> beginsAtZero) {
         this.offsets = offsets;
         this.isUnstable = isUnstable;
+        this.beginsAtZero = beginsAtZero;
     }
 
     /**
@@ -42,7 +47,7 @@ final class OffsetFetches {
      * @param isStable whether only stable offsets are requested
      */
     static OffsetFetchResponseGroup fetch(OffsetFetchRequestGroup request, boolean isStable,
-            OffsetPlaces places,
+            OffsetPlaces places, NewPartitionOffsets newPartitions,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         String groupId = request.groupId();
         GroupsState committed = step.committed();
@@ -52,7 +57,8 @@ final class OffsetFetches {
                 || step.newest().pendingOffsets(groupId).containsKey(partition);
         Set<TopicPartition> arriving = places.pendingTargets(groupId, committed);
         OffsetFetches fetches = new OffsetFetches(places.view(groupId, committed.offsets(groupId)),
-                isStable ? isPending.or(arriving::contains) : _ -> false);
+                isStable ? isPending.or(arriving::contains) : _ -> false,
+                partition -> newPartitions.beginsAtZero(groupId, partition, committed));
         return new OffsetFetchResponseGroup().setGroupId(groupId)
                 .setTopics(request.topics() == null ? fetches.all() : fetches.requested(request.topics()));
     }
@@ -78,8 +84,9 @@ final class OffsetFetches {
             for (int number : topic.partitionIndexes()) {
                 TopicPartition partition = new TopicPartition(topic.name(), number);
                 CommittedOffset offset = OffsetPlaces.isHidden(topic.name()) ? null : offsets.get(partition);
-                response.partitions().add(response(partition,
-                        offset != null && isOfTopic(offset, topic.topicId()) ? offset : null));
+                if (offset == null || !isOfTopic(offset, topic.topicId()))
+                    offset = beginsAtZero.test(partition) ? ZERO : null;
+                response.partitions().add(response(partition, offset));
             }
             responses.add(response);
         }

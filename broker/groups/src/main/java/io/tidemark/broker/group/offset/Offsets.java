@@ -9,6 +9,8 @@ import io.tidemark.broker.group.state.GroupSettings;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.QuorumRecovery;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
@@ -26,6 +28,8 @@ public final class Offsets {
     private final OffsetDeletions deletions;
     private final Supplier<ClusterImage> images;
     private final KeptOffsetMoves moves;
+    private final NewPartitionOffsets newPartitions;
+    private final OffsetRetention minimumRetention;
     private final RecordExpiry<GroupsState, GroupRecord> expiry;
 
     /** @param isMirrored whether the topic with this id is a read-only copy */
@@ -37,10 +41,12 @@ public final class Offsets {
         this.commits = new OffsetCommits(settings.offsetMetadataMaxBytes(), members, budgets, isMirrored,
                 images);
         this.deletions = new OffsetDeletions(members);
+        this.newPartitions = new NewPartitionOffsets(members, budgets, images);
+        Predicate<Uuid> isExempt = isMirrored
+                .or(id -> images.get().deletions().isKept(id) || QuorumRecovery.isUnconfirmed(images.get()));
+        this.minimumRetention = new OffsetRetention(IdleGroups.MIN_IDLE_MS, members, isExempt);
         this.expiry = new RecordExpiry<>(settings.offsetsRetentionCheckIntervalMs(),
-                new OffsetRetention(settings.offsetsRetentionMs(), members,
-                        isMirrored.or(id -> images.get().deletions().isKept(id)
-                                || QuorumRecovery.isUnconfirmed(images.get()))));
+                new OffsetRetention(settings.offsetsRetentionMs(), members, isExempt));
     }
 
     public OffsetCommits commits() {
@@ -55,14 +61,39 @@ public final class Offsets {
         return moves;
     }
 
+    public NewPartitionOffsets newPartitions() {
+        return newPartitions;
+    }
+
+    /**
+     * Deletes the offsets that a group without members has not used for {@link IdleGroups#MIN_IDLE_MS}.
+     *
+     * @param callback gets whether any were deleted
+     */
+    public void evict(String groupId, Consumer<Boolean> callback,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        List<GroupRecord> tombstones = members.isInUse(groupId) ? List.of()
+                : minimumRetention.expired(groupId, step.newest(), step.agreedMs(), Integer.MAX_VALUE);
+        if (tombstones.isEmpty())
+            callback.accept(false);
+        else
+            step.appendInParts(tombstones, (error, _) -> {
+                if (error == Errors.NONE)
+                    tombstones.forEach(minimumRetention::onDeleted);
+                callback.accept(error == Errors.NONE);
+            });
+    }
+
     public void begin(CoordinatorStep<GroupsState, GroupRecord> step) {
         expiry.begin(step);
         moves.begin(step);
+        newPartitions.begin(step);
     }
 
     /** Handles a timer of this class; returns false for any other timer. */
     public boolean onTimer(Object name, CoordinatorStep<GroupsState, GroupRecord> step) {
-        return expiry.onTimer(name, step) || deletions.onTimer(name, step) || moves.onTimer(name, step);
+        return expiry.onTimer(name, step) || deletions.onTimer(name, step) || moves.onTimer(name, step)
+                || newPartitions.onTimer(name, step);
     }
 
     /**
@@ -80,7 +111,7 @@ public final class Offsets {
                                 new GroupMembers.Committer(request.memberId(), null, request.memberEpoch()),
                                 step);
         return error == Errors.NONE
-                ? OffsetFetches.fetch(request, isStable, new OffsetPlaces(images.get()), step)
+                ? OffsetFetches.fetch(request, isStable, new OffsetPlaces(images.get()), newPartitions, step)
                 : new OffsetFetchResponseData.OffsetFetchResponseGroup().setGroupId(request.groupId())
                         .setErrorCode(error.code());
     }

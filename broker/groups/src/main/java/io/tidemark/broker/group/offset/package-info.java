@@ -1,6 +1,6 @@
 /**
- * The committed offsets of groups, independent of the members' rebalance protocol: commit, fetch, deletion and
- * expiration.
+ * The committed offsets of groups, independent of the members' rebalance protocol: commit, fetch, deletion,
+ * expiration and eviction, and the offsets of added partitions.
  */
 @NullMarked
 package io.tidemark.broker.group.offset;

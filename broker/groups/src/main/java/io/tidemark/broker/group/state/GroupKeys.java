@@ -27,8 +27,16 @@ public final class GroupKeys implements FeatureKeys {
             .served()
             .doc("How that topic's batches are compressed: 0 not at all, 1 gzip, 2 snappy, 3 lz4, 4 zstd.");
     public static final ConfigKey<Integer> OFFSETS_RETENTION_MINUTES = TABLE
-            .key("offsets.retention.minutes", ValueType.integers(Unit.MINUTES)).defaultsTo(10_080)
-            .atLeast(1).served().doc("How long the offsets of a group without members are kept.");
+            .key("offsets.retention.minutes", ValueType.integers(Unit.MINUTES))
+            .defaultsTo(10_080, "at least 10080 (7d), and then as long as the memory budgets allow")
+            .atLeast(1)
+            .changedFrom("10080, whatever the group has not read",
+                    "A group that returns after more than a week would skip the records that it has not read.")
+            .served().doc("How long the offsets of a group without members are kept.");
+    public static final ConfigKey<Boolean> OFFSETS_NEW_PARTITIONS_ENABLE = TABLE
+            .flag("offsets.new.partitions.enable", true).own().served()
+            .doc("Whether the groups that read a topic get offset 0 in partitions that are added to it. Otherwise"
+                    + " they begin there by their `auto.offset.reset`, as in Kafka.");
     public static final ConfigKey<Long> OFFSETS_RETENTION_CHECK_INTERVAL_MS = TABLE
             .ms("offsets.retention.check.interval.ms", 600_000L)
             .atLeast(1).served().doc("How often expired offsets are removed.");

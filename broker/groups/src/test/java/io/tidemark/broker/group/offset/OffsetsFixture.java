@@ -47,7 +47,11 @@ final class OffsetsFixture {
     }
 
     OffsetsFixture(GroupBudgets budgets) {
-        offsets = new Offsets(new GroupSettings(0, 1, 1, 1, METADATA_MAX, RETENTION_MS, CHECK_INTERVAL_MS),
+        this(budgets, RETENTION_MS, CHECK_INTERVAL_MS);
+    }
+
+    OffsetsFixture(GroupBudgets budgets, long retentionMs, long checkIntervalMs) {
+        offsets = new Offsets(new GroupSettings(0, 1, 1, 1, METADATA_MAX, retentionMs, checkIntervalMs),
                 members, budgets, mirrored::contains, () -> image);
         runtime = load(GroupsState.EMPTY, 0);
     }

@@ -1,0 +1,4 @@
+package io.tidemark.broker.group.committed;
+
+/** The offsets between which a partition has records for consumers. */
+public record LogBounds(long logStartOffset, long highWatermark) {}

@@ -84,13 +84,17 @@ record AdoptionPlan(String id, ClusterImage image) {
     private static Optional<MetadataRecord.Builder> minInsyncReplicas(ClusterReports reports)
             throws CommandException {
         String stored = reports.kafka().configs().of(ConfigResource.CLUSTER_DEFAULT).value(MIN_ISR);
-        if (reports.brokers().values().stream().anyMatch(each -> each.minInsyncReplicas() != NodeReport.Broker.UNSET))
+        if (reports.brokers().values().stream()
+                .anyMatch(each -> each.minInsyncReplicas() != NodeReport.Broker.UNSET))
             return stored != null ? Optional.empty()
-                    : Optional.of(KafkaSettings.configRecord(ConfigResource.CLUSTER_DEFAULT, MIN_ISR, inFiles(reports)));
-        if (!Integer.toString(KAFKAS_MIN_ISR).equals(stored) || reports.kafka().features().level(ELIGIBLE_REPLICAS) == 0)
+                    : Optional.of(KafkaSettings.configRecord(ConfigResource.CLUSTER_DEFAULT, MIN_ISR,
+                            inFiles(reports)));
+        if (!Integer.toString(KAFKAS_MIN_ISR).equals(stored)
+                || reports.kafka().features().level(ELIGIBLE_REPLICAS) == 0)
             return Optional.empty();
         return Optional.of(MetadataRecord.newBuilder().setConfigChanged(ConfigChanged.newBuilder()
-                .setType(ConfigResourceType.CLUSTER_DEFAULT).addEntries(ConfigEntry.newBuilder().setKey(MIN_ISR))));
+                .setType(ConfigResourceType.CLUSTER_DEFAULT)
+                .addEntries(ConfigEntry.newBuilder().setKey(MIN_ISR))));
     }
 
     private static String inFiles(ClusterReports reports) throws CommandException {

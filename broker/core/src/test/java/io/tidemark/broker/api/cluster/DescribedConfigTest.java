@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.config.TopicDefaults;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
@@ -118,5 +119,13 @@ class DescribedConfigTest {
     private static String synonyms(DescribeConfigsResourceResult result) {
         return result.synonyms().stream().map(each -> each.name() + "=" + each.value() + ":" + each.source())
                 .collect(Collectors.joining(", "));
+    }
+
+    @Test
+    void theDefaultReplicationFactorIsOneWithWhichATopicCanBeCreatedUnlessItIsSet() {
+        assertThat(DescribedConfig.ofDefaultFactor(NodeConfigs.of(), 1).value()).contains("1");
+        assertThat(DescribedConfig.ofDefaultFactor(NodeConfigs.of(), 5).value()).contains("3");
+        assertThat(DescribedConfig.ofDefaultFactor(NodeConfigs.of("default.replication.factor=2"), 1).value())
+                .contains("2");
     }
 }

@@ -43,7 +43,8 @@ public final class ConfiguredIdFloor implements IdFloor {
     }
 
     private int stored() {
-        return KEY.valueIn(context.images().get().configs().of(ConfigResource.CLUSTER_DEFAULT)::value).orElse(0);
+        return KEY.valueIn(context.images().get().configs().of(ConfigResource.CLUSTER_DEFAULT)::value)
+                .orElse(0);
     }
 
     @Override

@@ -16,7 +16,8 @@ import java.util.function.Consumer;
  * @param pool replays and decides
  * @param overdraftBytes how far stored schemas may exceed the budget, which only refuses new ones
  */
-public record StoreContext(SchemaLog log, IdFloor floor, Shard shard, Executor pool, Clock clock, Randomness randomness,
+public record StoreContext(SchemaLog log, IdFloor floor, Shard shard, Executor pool, Clock clock,
+        Randomness randomness,
         MemoryBudget budget, long overdraftBytes) {
 
     /** Continues on the shard when a future completes. What a callback throws is a fault, as in any task. */

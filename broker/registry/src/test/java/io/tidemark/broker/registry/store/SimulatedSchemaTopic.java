@@ -52,7 +52,8 @@ public final class SimulatedSchemaTopic {
     /** Returns the store of a node that has just started. */
     public SchemaStore newNode(MemoryBudget budget) {
         return new SchemaStore(
-                new StoreContext(new Connection(), new NoFloor(), scheduler.shard("node"), scheduler.shard("pool"),
+                new StoreContext(new Connection(), new NoFloor(), scheduler.shard("node"),
+                        scheduler.shard("pool"),
                         scheduler.clock(), random, budget, OVERDRAFT_BYTES));
     }
 

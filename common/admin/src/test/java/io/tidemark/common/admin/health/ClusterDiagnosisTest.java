@@ -13,6 +13,7 @@ import io.tidemark.common.status.ResourcesPart;
 import io.tidemark.common.status.ScrubPart;
 import io.tidemark.common.status.TieredPartition;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
@@ -312,6 +313,15 @@ class ClusterDiagnosisTest {
         assertThat(single.code()).isEqualTo("singleCopy");
         assertThat(single.text()).contains("orders has only one replica", "loss of one disk",
                 "'tidemark reassign run --topics orders --replicas 3 ");
+    }
+
+    @Test
+    void aTopicThatOneReplicaAcknowledgesGetsAThirdReplicaOrAHigherMinimum() {
+        Map.of(List.of(1, 2), "--topics orders --replicas 3", List.of(1, 2, 3), "Set min.insync.replicas=2")
+                .forEach((replicas, remedy) -> assertThat(only(new ClusterFixture()
+                        .partition(new ObservedPartition("orders", 0, 1, replicas, replicas), 1).findings())
+                        .text())
+                        .contains("on one disk only", remedy));
     }
 
     @Test

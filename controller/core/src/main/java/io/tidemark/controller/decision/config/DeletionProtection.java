@@ -65,13 +65,17 @@ public final class DeletionProtection {
                         && image.configs().isProtected(each.name()))
                 .flatMap(each -> {
                     Map<String, String> set = image.configs().of(each).values();
-                    return refuseChange(image, each.name(), before.forTopic(set), after.forTopic(set)).stream();
+                    return refuseChange(image, each.name(), before.forTopic(set), after.forTopic(set))
+                            .stream();
                 })
                 .findFirst();
     }
 
     private static Optional<String> shortening(TopicConfig before, TopicConfig after) {
-        List<String> policies = after.get(TopicKeys.CLEANUP_POLICY);
+        List<String> policies = new ArrayList<>(after.get(TopicKeys.CLEANUP_POLICY));
+        // Compaction takes nothing from the cluster's own topics, so their default protection does not restrict it.
+        if (!before.get(TopicKeys.DELETION_PROTECTION_ENABLE))
+            policies.removeIf("compact"::equals);
         if (!before.get(TopicKeys.CLEANUP_POLICY).containsAll(policies))
             return Optional.of("a further cleanup.policy");
         if (before.get(TopicKeys.REMOTE_STORAGE_ENABLE) && !after.get(TopicKeys.REMOTE_STORAGE_ENABLE))
@@ -82,8 +86,7 @@ public final class DeletionProtection {
         List<ConfigKey<Long>> limits = new ArrayList<>();
         if (policies.contains("delete"))
             limits.addAll(List.of(TopicKeys.RETENTION_MS, TopicKeys.RETENTION_BYTES));
-        // The cluster's own topics need only the newest record of a key, and must not pin the brokers' defaults.
-        if (policies.contains("compact") && before.get(TopicKeys.DELETION_PROTECTION_ENABLE))
+        if (policies.contains("compact"))
             limits.addAll(List.of(TopicKeys.MIN_COMPACTION_LAG_MS, TopicKeys.DELETE_RETENTION_MS));
         return limits.stream().filter(key -> limit(after, key) < limit(before, key)).findFirst()
                 .map(key -> "a lower " + key.name());

@@ -24,7 +24,8 @@ public final class LostSchemaIds {
         long raised = Math.min(floor + RegistryTopic.ID_BLOCK, Integer.MAX_VALUE);
         return List.of(MetadataRecord.newBuilder()
                 .setConfigChanged(ConfigChanged.newBuilder().setType(ConfigResourceType.CLUSTER_DEFAULT)
-                        .addEntries(ConfigEntry.newBuilder().setKey(key.name()).setValue(Long.toString(raised))))
+                        .addEntries(
+                                ConfigEntry.newBuilder().setKey(key.name()).setValue(Long.toString(raised))))
                 .build());
     }
 }

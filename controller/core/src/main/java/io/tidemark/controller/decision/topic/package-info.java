@@ -10,8 +10,8 @@
  * replicas are not known yet.
  *
  * <p><b>Replication factor and number of partitions</b>, if the request does not specify them, are the controller's
- * {@code default.replication.factor} and {@code num.partitions}. An internal topic has keys of its own for them, and
- * its replication factor is at most the number of brokers.
+ * {@code default.replication.factor} and {@code num.partitions}. An internal topic has keys of its own for them. A
+ * replication factor that is not set is the number of brokers, up to three.
  *
  * <p>Pure functions. Threads: any; in production the controller's shard.
  */

@@ -92,7 +92,8 @@ class DeletionProtectionTest {
         set(topic, "cleanup.policy", "compact");
 
         assertThat(delete(topic)).isEqualTo(Errors.POLICY_VIOLATION);
-        assertThat(alter(ConfigResource.Type.TOPIC, topic, "cleanup.policy=delete")).isNotEqualTo(Errors.NONE);
+        assertThat(alter(ConfigResource.Type.TOPIC, topic, "cleanup.policy=delete"))
+                .isNotEqualTo(Errors.NONE);
         assertThat(alter(ConfigResource.Type.TOPIC, topic, "deletion.protection.enable=false"))
                 .isEqualTo(Errors.NONE);
 
@@ -103,9 +104,11 @@ class DeletionProtectionTest {
     @Test
     void theClustersOwnTopicsPinNoDefaultOfCompactionButThePolicyThatTheyInherit() {
         image = ClusterImages.withTopic(ClusterImages.ofBrokers(1), "_schemas", 0).replay(
-                Events.config(ConfigResourceType.CLUSTER_DEFAULT, "", Map.of("log.cleanup.policy", "compact")));
+                Events.config(ConfigResourceType.CLUSTER_DEFAULT, "",
+                        Map.of("log.cleanup.policy", "compact")));
 
-        assertThat(alter(ConfigResource.Type.BROKER, "", "log.cleaner.delete.retention.ms=1 log.retention.ms=1"))
+        assertThat(
+                alter(ConfigResource.Type.BROKER, "", "log.cleaner.delete.retention.ms=1 log.retention.ms=1"))
                 .isEqualTo(Errors.NONE);
         assertThat(alter(ConfigResource.Type.BROKER, "", "log.cleanup.policy=delete"))
                 .isEqualTo(Errors.POLICY_VIOLATION);
@@ -114,7 +117,9 @@ class DeletionProtectionTest {
     @Test
     void eachDeletionOfTheSchemasSkipsTheirIdsAndReplacingAllConfigsDoesNotUndoThat() {
         for (int i = 0; i < 2; i++) {
-            image = ClusterImages.withTopic(image, "_schemas", 0);
+            Uuid id = new Uuid(5, i);
+            image = image.replay(Events.topic(id, "_schemas"))
+                    .replay(Events.created(Events.partition(id, 0, 0)));
             set("_schemas", "deletion.protection.enable", "false");
             assertThat(delete("_schemas")).isEqualTo(Errors.NONE);
         }

@@ -163,7 +163,8 @@ class ChangeDeletedTopicTest {
     @Test
     void nothingIsKeptBelowLevel4WithoutARetentionOrOfAnInternalTopic() {
         ClusterImage before = ClusterImages.withTopic(image, "__consumer_offsets", 0).replay(Events.config(
-                ConfigResourceType.TOPIC, "__consumer_offsets", Map.of("deletion.protection.enable", "false")));
+                ConfigResourceType.TOPIC, "__consumer_offsets",
+                Map.of("deletion.protection.enable", "false")));
         image = before.replay(Events.featureLevel("metadata.version", 3));
         delete("orders");
         assertThat(image.deletions()).isEqualTo(DeletionsImage.EMPTY);

@@ -80,7 +80,7 @@ final class SyncWorld implements OwnCluster.OwnCoordinators {
     Runnable afterEachChange = () -> {};
 
     private final NodeConfig config = NodeConfigs
-            .of("authorizer.class.name=" + SecurityKeys.STANDARD_AUTHORIZER);
+            .of("default.replication.factor=1", "authorizer.class.name=" + SecurityKeys.STANDARD_AUTHORIZER);
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final ResultWaiter waiter;
     private SteppedGroups groups;

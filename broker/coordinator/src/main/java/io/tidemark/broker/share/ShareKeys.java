@@ -133,8 +133,9 @@ public final class ShareKeys implements FeatureKeys {
                     ShareKeys::isReset)
             .served().doc("Where a share group starts in a partition for which it has no offset.");
     public static final ConfigKey<String> SHARE_ISOLATION_LEVEL = OF_GROUP
-            .text("share.isolation.level", "read_uncommitted")
+            .text("share.isolation.level", "read_committed")
             .oneOf("read_committed", "read_uncommitted")
+            .changedFrom("read_uncommitted", "A queue must not hand out the work of an aborted transaction.")
             .served().doc("Whether a share group gets records of transactions before those are committed.");
     public static final ConfigKey<Boolean> SHARE_RENEW_ACKNOWLEDGE_ENABLE = OF_GROUP
             .flag("share.renew.acknowledge.enable", true)

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DynamicConfigKeysTest {
     private final NodeConfig defaults = NodeConfigs.of();
 
-    /** The expected values are those of Kafka's GroupConfig and ClientMetricsConfigs, but for two defaults, KIP-1395's, and two of our own. */
+    /** The expected values are those of Kafka's GroupConfig and ClientMetricsConfigs, but for changed defaults, KIP-1395's, and two of our own. */
     @Test
     void groupsAndSubscriptionsHaveKafkasKeysAndDefaults() {
         Map<String, String> ours = new HashMap<>();
@@ -36,7 +36,7 @@ class DynamicConfigKeysTest {
                 Map.entry("share.auto.offset.reset", "latest"),
                 Map.entry("share.delivery.count.limit", "5"),
                 Map.entry("share.heartbeat.interval.ms", "5000"),
-                Map.entry("share.isolation.level", "read_uncommitted"),
+                Map.entry("share.isolation.level", "read_committed"),
                 Map.entry("share.ordering", "none"),
                 Map.entry("share.partition.max.backoff.records", "10000"),
                 Map.entry("share.partition.max.record.locks", "2000"),

@@ -96,8 +96,8 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
     @Option(names = "--json", description = "One JSON object per line: partition, offset, timestamp, key, value, headers.")
     private boolean json;
 
-    @Option(names = "--isolation", paramLabel = "LEVEL", defaultValue = "READ_UNCOMMITTED", description = "read_uncommitted or read_committed: whether "
-            + "records of open and aborted transactions are left out (default: read_uncommitted).")
+    @Option(names = "--isolation", paramLabel = "LEVEL", defaultValue = "READ_COMMITTED", description = "read_uncommitted includes the "
+            + "records of open and aborted transactions (default: read_committed).")
     private IsolationLevel isolation;
 
     @Override

@@ -128,9 +128,10 @@ public final class ShareKeys implements FeatureKeys {
             .within(GROUP_SHARE_MIN_PARTITION_MAX_RECORD_LOCKS, GROUP_SHARE_MAX_PARTITION_MAX_RECORD_LOCKS)
             .served().doc("The maximum number of records of one partition that are in flight.");
     public static final ConfigKey<String> SHARE_AUTO_OFFSET_RESET = OF_GROUP
-            .text("share.auto.offset.reset", "latest")
+            .text("share.auto.offset.reset", "earliest")
             .matching("one of latest, earliest, by_duration:DURATION (such as by_duration:PT1H)",
                     ShareKeys::isReset)
+            .changedFrom("latest", "Jobs that are written before the first worker joins must not be skipped.")
             .served().doc("Where a share group starts in a partition for which it has no offset.");
     public static final ConfigKey<String> SHARE_ISOLATION_LEVEL = OF_GROUP
             .text("share.isolation.level", "read_committed")

@@ -33,7 +33,7 @@ class DynamicConfigKeysTest {
                 Map.entry("errors.deadletterqueue.topic.name", ""),
                 Map.entry("share.assignment.interval.ms", "0"),
                 Map.entry("share.assignor.offload.enable", "true"),
-                Map.entry("share.auto.offset.reset", "latest"),
+                Map.entry("share.auto.offset.reset", "earliest"),
                 Map.entry("share.delivery.count.limit", "5"),
                 Map.entry("share.heartbeat.interval.ms", "5000"),
                 Map.entry("share.isolation.level", "read_committed"),

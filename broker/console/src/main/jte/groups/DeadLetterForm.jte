@@ -6,8 +6,10 @@
 !{var redrive = view.redrive(); Href here = Href.to("group-letters").with("name", view.name());}
 @template.ui.heading(title = "Dead letters of " + view.name(), parent = MenuItem.GROUPS)
 <section class="card">
-  <p>They are in <a href="${Href.to("records").with("topic", redrive.lettersTopic()).with("header", "__dlq.errors.group=" + view.name()).url()}">${redrive.lettersTopic()}</a>.
-    @if(view.isSent())<a href="${here.url()}">Look for more</a>@elseif(redrive.isCut())There may be more than these.@endif</p>
+  @for(String topic : redrive.lettersTopics())
+    <p>Letters are kept in <a href="${Href.to("records").with("topic", topic).with("header", "__dlq.errors.group=" + view.name()).url()}">${topic}</a>.</p>
+  @endfor
+  @if(view.isSent())<p><a href="${here.url()}">Look for more</a></p>@elseif(redrive.isCut())<p>There may be more than these.</p>@endif
   @if(redrive.report().isEmpty())<p class="empty">No dead letters to send.</p>@else<pre>${redrive.report()}</pre>@endif
 </section>
 @if(!view.isSent() && redrive.records() > 0)

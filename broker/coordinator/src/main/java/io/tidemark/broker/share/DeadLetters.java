@@ -20,8 +20,8 @@ public interface DeadLetters {
     }
 
     /**
-     * Writes one record for each of these offsets. Repeats it until it succeeds, or until the group has no dead-letter
-     * topic that can take them. If another broker leads the partition meanwhile, or this one in a later epoch, that is
+     * Writes one record for each of these offsets. Repeats it until it succeeds, or until the group is set to drop
+     * records. If another broker leads the partition meanwhile, or this one in a later epoch, that is
      * the end of it: the next leader gives the records up again.
      *
      * @param done called once, on any thread; never after the end of the leader epoch

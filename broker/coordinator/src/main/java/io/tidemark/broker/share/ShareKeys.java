@@ -3,6 +3,7 @@ package io.tidemark.broker.share;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.FeatureKeys;
 import io.tidemark.common.config.key.KeyTable;
+import io.tidemark.common.id.AutomaticLetterTopic;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -94,10 +95,10 @@ public final class ShareKeys implements FeatureKeys {
             .doc("The assignor of share groups.");
     public static final ConfigKey<Boolean> ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE = TABLE
             .flag("errors.deadletterqueue.auto.create.topics.enable", false).dynamic().served()
-            .doc("Whether a share group's dead-letter topic is created if it is missing (KIP-1191).");
+            .doc("Whether a dead-letter topic that a share group names is created if it is missing (KIP-1191).");
     public static final ConfigKey<String> ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX = TABLE
             .text("errors.deadletterqueue.topic.name.prefix", "dlq.").dynamic().served()
-            .doc("What the names of dead-letter topics must begin with; if it is empty, any name will do.");
+            .doc("What a dead-letter topic that a share group names must begin with; if it is empty, any name will do.");
 
     public static final ConfigKey<Integer> SHARE_SESSION_TIMEOUT_MS = OF_GROUP
             .inheriting("share.session.timeout.ms", GROUP_SHARE_SESSION_TIMEOUT_MS)
@@ -142,8 +143,9 @@ public final class ShareKeys implements FeatureKeys {
             .flag("share.renew.acknowledge.enable", true)
             .served().doc("Whether a consumer may renew the lock of a record (KIP-1222).");
     public static final ConfigKey<String> SHARE_RELEASE_BACKOFF_MODE = OF_GROUP
-            .text("share.release.backoff.mode", "off")
+            .text("share.release.backoff.mode", "exponential")
             .oneOf("off", "fixed", "exponential")
+            .changedFrom("off", "Without a pause, a short outage uses up all deliveries of a record.")
             .served()
             .doc("The backoff before a record is delivered again that was released or whose lock has"
                     + " expired: off, fixed or exponential (doubled each time). Kafka has this from 4.5 on (KIP-1395).");
@@ -162,13 +164,16 @@ public final class ShareKeys implements FeatureKeys {
             .doc("With `key`, a record is delivered only when all earlier records of its key in the partition are "
                     + "accepted or given up.");
     public static final ConfigKey<String> ERRORS_DEADLETTERQUEUE_TOPIC_NAME = OF_GROUP
-            .text("errors.deadletterqueue.topic.name", "")
-            .matching("a topic's name that does not begin with __", name -> !name.startsWith("__")).served()
-            .doc("The dead-letter topic, which gets the records that a share group has given up (KIP-1191); "
-                    + "without one, they are dropped.");
+            .text("errors.deadletterqueue.topic.name", AutomaticLetterTopic.SELECTOR)
+            .matching("a topic's name that does not begin with __", name -> !name.startsWith("__"))
+            .changedFrom("", "A group must not drop records unless it is told to.").served()
+            .doc("The dead-letter topic, which gets the records that a share group has given up (KIP-1191). "
+                    + "By default, the cluster creates one for each topic of the group. An empty value drops the records.");
     public static final ConfigKey<Boolean> ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE = OF_GROUP
-            .flag("errors.deadletterqueue.copy.record.enable", false).served()
-            .doc("Whether records in the dead-letter topic have the keys and values of the original ones, and not "
+            .flag("errors.deadletterqueue.copy.record.enable", true)
+            .changedFrom("false", "A letter without a copy is empty once retention has deleted its record.")
+            .served()
+            .doc("Whether records in the dead-letter topic have the keys, values and headers of the original ones, and not "
                     + "only headers that say where those were.");
 
     @Override

@@ -48,13 +48,13 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
 
     private final Supplier<ClusterImage> images;
     private final AuditLog audit;
-    private volatile Authorizer authorizer;
+    private volatile DeadLetterRights authorizer;
     private final Supplier<Authorizer> newest;
 
     AccessControl(Authorizer first, Supplier<ClusterImage> images, AuditLog audit) {
         this.images = images;
         this.audit = audit;
-        authorizer = first;
+        authorizer = new DeadLetterRights(first, images);
         newest = () -> authorizer;
     }
 
@@ -145,9 +145,9 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
 
     @Override
     public void onDelta(ClusterDelta delta) {
-        if (!(authorizer instanceof StandardAuthorizer standard))
+        if (delta.acls().isEmpty() || !(authorizer.configured() instanceof StandardAuthorizer standard))
             return;
-        authorizer = standard.after(delta);
+        authorizer = new DeadLetterRights(standard.after(delta), images);
         delta.acls().stream().map(delta.after().access().aclsById()::get).filter(Objects::nonNull)
                 .map(StandardAcl::of).forEach(AccessControl::warnIfIneffective);
     }

@@ -3,6 +3,7 @@ package io.tidemark.broker.api;
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.id.AutomaticLetterTopic;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.task.Outcome;
 import java.util.List;
@@ -73,6 +74,9 @@ public final class TopicCreator {
 
     private record Definition(short replicas, Map<String, String> configs) {
         static final Definition DEFAULTS = new Definition(DEFAULT, Map.of());
+
+        /** A reader may ask for a dead-letter topic before its first letter. */
+        static final Definition OF_LETTERS = new Definition(DEFAULT, AutomaticLetterTopic.CONFIGS);
     }
 
     private final Forwarding forwarding;
@@ -125,7 +129,8 @@ public final class TopicCreator {
     public void createMissing(String name, @Nullable ApiRequest<?> client) {
         if ((client != null && pending.size() >= MAX_PENDING) || !pending.add(name))
             return;
-        Definition definition = internal.getOrDefault(name, Definition.DEFAULTS);
+        Definition definition = internal.getOrDefault(name,
+                AutomaticLetterTopic.parse(name).isPresent() ? Definition.OF_LETTERS : Definition.DEFAULTS);
         create(List.of(topic(name, DEFAULT, definition.replicas(), definition.configs())), client,
                 result -> {
                     pending.remove(name);

@@ -366,9 +366,8 @@ public final class TestBroker implements AutoCloseable {
         apply(Events.featureLevel("share.version", level));
     }
 
-    /** Sets where a share group begins that has no offset. */
-    public void resetShareGroups(String groupId, String to) {
-        apply(Events.config(ConfigResourceType.GROUP, groupId, Map.of("share.auto.offset.reset", to)));
+    public void setOnGroup(String groupId, String key, String value) {
+        apply(Events.config(ConfigResourceType.GROUP, groupId, Map.of(key, value)));
     }
 
     private void await(TopicIdPartition partition, boolean leads) throws InterruptedException {

@@ -6,11 +6,18 @@ import static io.tidemark.broker.node.RecordsNode.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.broker.net.Waits;
 import io.tidemark.broker.node.RecordsNode.Answer;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.health.HealthFinding;
 import io.tidemark.common.admin.health.ShareGroupDiagnosis;
+import io.tidemark.common.admin.health.Subject;
+import io.tidemark.common.admin.health.read.Explainer;
 import io.tidemark.common.admin.health.read.ShareGroupReader;
+import io.tidemark.common.admin.redrive.BoundedRedrive;
+import io.tidemark.common.id.AutomaticLetterTopic;
+import io.tidemark.common.system.SystemClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +31,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.ShareMemberDescription;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -31,6 +39,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
@@ -88,6 +97,48 @@ class QueuesOverHttpTest {
         settle(ROOT, "verbs", "accept", last[1]).ok();
         assertThat(settle(ROOT, "verbs", "reject", last).json().path("results")).hasToString("[200,40901]");
         settle(ROOT, "verbs", "renew", last[0]).assertFails(409, "40901");
+    }
+
+    @Test
+    void byDefaultWaitingRecordsComeButNoAbortedOneAndARetryWaits() throws Exception {
+        node.createTopic("plain", 1, Map.of());
+        Map<String, Object> settings = node.clientSettings();
+        settings.put("transactional.id", "plain");
+        try (Producer<String, String> producer = new KafkaProducer<>(settings, new StringSerializer(),
+                new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("plain", "aborted")).get();
+            producer.abortTransaction();
+        }
+        node.write("plain", 0, "waiting");
+        JsonNode first = receive(ROOT, "plain", 10, PATIENT_MS).get().ok();
+        assertThat(texts(first)).containsExactly("waiting");
+
+        configure("plain", "share.release.backoff.ms", "60000");
+        settle(ROOT, "plain", "release", first.findValue("receipt").asText()).ok();
+        node.write("plain", 0, "next");
+        assertThat(texts(receive(ROOT, "plain", 10, PATIENT_MS).get().ok())).containsExactly("next");
+    }
+
+    @Test
+    void byDefaultARejectedRecordIsKeptShownAndSentBack() throws Exception {
+        node.createTopic("kept", 1, Map.of());
+        node.write("kept", 0, "poison");
+        settle(ROOT, "kept", "reject", receive(ROOT, "kept", 1, PATIENT_MS).get().ok().findValue("receipt").asText())
+                .ok();
+        String finding = "Up to 1 dead letter in " + AutomaticLetterTopic.of("kept", "kept").name();
+        try (ClusterClient cluster = ClusterClient.connect(node.clientSettings())) {
+            Waits.until("the letter is written", () -> explain(cluster, Subject.Kind.GROUP, "kept").contains(finding));
+            assertThat(explain(cluster, Subject.Kind.CLUSTER, "")).contains(finding, "groups redrive kept");
+
+            node.admin.deleteRecords(Map.of(new TopicPartition("kept", 0), RecordsToDelete.beforeOffset(1))).all()
+                    .get();
+            assertThat(BoundedRedrive.run(cluster, "kept", 10, true, SystemClock.INSTANCE).records()).isOne();
+            assertThat(texts(receive(ROOT, "kept", 1, PATIENT_MS).get().ok())).containsExactly("poison");
+            Waits.until("the letter is handled",
+                    () -> !explain(cluster, Subject.Kind.CLUSTER, "").contains(finding));
+        }
     }
 
     @Test
@@ -222,13 +273,21 @@ class QueuesOverHttpTest {
         assertThat(offsets).isEqualTo(IntStream.range(0, 12).mapToObj(Integer::toString).toList());
     }
 
+    private static String explain(ClusterClient cluster, Subject.Kind kind, String name) {
+        try {
+            return new Explainer(cluster, _ -> {}).explain(kind, name).findings().toString();
+        } catch (CommandException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     private ShareGroupDescription describe(String group) throws Exception {
         return Objects.requireNonNull(node.admin.describeShareGroups(List.of(group)).all().get().get(group));
     }
 
     private void createQueue(String name, int partitions, int lockMs) throws Exception {
         node.createTopic(name, partitions, Map.of());
-        configure(name, "share.auto.offset.reset", "earliest");
+        configure(name, "share.release.backoff.mode", "off");
         configure(name, "share.record.lock.duration.ms", Integer.toString(lockMs));
     }
 

@@ -7,7 +7,7 @@ import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.Position;
-import io.tidemark.common.admin.cluster.ResourceSettings;
+import io.tidemark.common.admin.groups.LetterTopics;
 import io.tidemark.common.admin.redrive.LetterFilter;
 import io.tidemark.common.admin.redrive.RedriveLoop.Wanted;
 import io.tidemark.common.admin.redrive.RedriveReport;
@@ -18,8 +18,8 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.system.SystemClock;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
-import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -55,8 +55,7 @@ public final class RedriveCommand extends ConnectingCommand {
     @Option(names = "--max", paramLabel = "N", description = "Stop after N records.")
     private long max = Long.MAX_VALUE;
 
-    @Option(names = "--dead-letter-topic", paramLabel = "TOPIC", description = "Where the dead letters are (default: the group's "
-            + RedriveRun.LETTERS_TOPIC + ").")
+    @Option(names = "--dead-letter-topic", paramLabel = "TOPIC", description = "Where the dead letters are (default: all dead-letter topics of the group).")
     private @Nullable String lettersTopic;
 
     @Option(names = "--yes", description = "Confirm sending them.")
@@ -82,7 +81,7 @@ public final class RedriveCommand extends ConnectingCommand {
                     new Wanted(group, new LetterFilter(topics, reason, key), max), from, to, isSending(),
                     clock);
             try (GracefulShutdown _ = new GracefulShutdown(run::stop, STOP_TIMEOUT)) {
-                run.run(lettersTopic(clusterClient), report);
+                run.run(lettersTopics(clusterClient), report);
             }
         }
         if (!json)
@@ -103,16 +102,14 @@ public final class RedriveCommand extends ConnectingCommand {
         return 0;
     }
 
-    private String lettersTopic(ClusterClient clusterClient) throws CommandException {
+    private List<String> lettersTopics(ClusterClient clusterClient) throws CommandException {
         if (lettersTopic != null)
-            return lettersTopic;
-        String configured = ResourceSettings.read(clusterClient, ConfigResource.Type.GROUP, group)
-                .text(RedriveRun.LETTERS_TOPIC);
-        if (configured.isEmpty())
-            throw new CommandException(
-                    "The group '" + group + "' has no dead letters: its " + RedriveRun.LETTERS_TOPIC
-                            + " is not set; --dead-letter-topic names another topic");
-        return configured;
+            return List.of(lettersTopic);
+        LetterTopics ofGroup = LetterTopics.read(clusterClient, group);
+        if (ofGroup.isDropping() && ofGroup.all().isEmpty())
+            throw new CommandException("The group '" + group + "' has no dead letters: its " + LetterTopics.SETTING
+                    + " is empty; --dead-letter-topic names another topic");
+        return ofGroup.all();
     }
 
     private boolean isSending() {

@@ -7,6 +7,7 @@ import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.broker.share.deadletter.DeadLetterWriter;
 import io.tidemark.broker.share.order.BlockedKey;
 import io.tidemark.broker.share.partition.InFlightSummary;
 import io.tidemark.broker.share.partition.RecordCondition.Phase;
@@ -27,7 +28,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Describes what share groups have in flight on the node. Safe on any thread. */
-record ShareGroupStatuses(SharePartitions partitions) {
+record ShareGroupStatuses(SharePartitions partitions, DeadLetterWriter deadLetters) {
     NodeOperation<List<String>> operation() {
         return new NodeOperation<>(request -> request.getShareGroupsCount() > 0,
                 NodeStatusRequest::getShareGroupsList,
@@ -93,13 +94,14 @@ record ShareGroupStatuses(SharePartitions partitions) {
                 continue;
             group.setPartitionCount(group.getPartitionCount() + 1);
             if (left-- > 0)
-                group.addPartitions(toStatus(named, summary));
+                group.addPartitions(
+                        toStatus(named, summary).setDeadLetterObstacle(deadLetters.obstacle(each).orElse("")));
         }
         return ShareGroupsPart.newBuilder()
                 .addAllShareGroups(byGroup.values().stream().map(ShareGroupStatus.Builder::build).toList());
     }
 
-    private static SharePartitionStatus toStatus(TopicIdPartition partition, InFlightSummary summary) {
+    private static SharePartitionStatus.Builder toStatus(TopicIdPartition partition, InFlightSummary summary) {
         SharePartitionStatus.Builder status = SharePartitionStatus.newBuilder().setTopic(partition.topic())
                 .setPartition(partition.partition()).setStartOffset(summary.startOffset())
                 .setEndOffset(summary.endOffset()).setAcquired(summary.count(Phase.ACQUIRED))
@@ -112,7 +114,7 @@ record ShareGroupStatuses(SharePartitions partitions) {
                 .setExpiredHttpRecords(summary.overHttp().expiredRecords());
         summary.oldestMs().ifPresent(status::setOldestAcquisitionMs);
         summary.blockedKeys().forEach(each -> status.addBlockedKeys(toStatus(each)));
-        return status.build();
+        return status;
     }
 
     private static BlockedKeyStatus.Builder toStatus(InFlightSummary.KeyWait wait) {

@@ -104,7 +104,7 @@ public final class ShareService implements BrokerService {
 
     @Override
     public List<NodeOperation<?>> operations() {
-        return List.of(new ShareGroupStatuses(partitions).operation(),
+        return List.of(new ShareGroupStatuses(partitions, deadLetters).operation(),
                 new SettleOperation(partitions).operation());
     }
 }

@@ -5,8 +5,14 @@ import java.util.Queue;
 
 /** Limits the memory for the contents of records in all batches that are being built or sent. Owned by the shard. */
 final class CopyBudget {
-    /** The maximum number of bytes; a single batch may exceed it. */
+    /** The maximum number of bytes; a single request may exceed it. */
     static final long MAX_BYTES = 8 << 20;
+
+    /**
+     * The most that a batch reserves, so that one slow topic does not stop all others. A batch is larger only by a single
+     * record of several MiB, and at most two such batches exist at a time.
+     */
+    static final long MAX_SHARE_BYTES = MAX_BYTES / 2;
 
     private record Request(long bytes, Runnable granted) {}
 

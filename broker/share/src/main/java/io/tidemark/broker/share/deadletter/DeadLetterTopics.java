@@ -1,24 +1,28 @@
 package io.tidemark.broker.share.deadletter;
 
+import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.coordinator.config.GroupConfigValues;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.share.DeadLetters.GivenUp;
 import io.tidemark.broker.share.ShareKeys;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.TopicConfig;
+import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.config.key.TopicKeys;
+import io.tidemark.common.id.AutomaticLetterTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.TopicIdPartition;
 
 /** Finds the dead-letter topics of groups in the newest metadata. */
 final class DeadLetterTopics {
-    /** The feature that determines what share groups can do. */
-    static final String SHARE_VERSION = "share.version";
-
-    /** The level of {@link #SHARE_VERSION} from which there are dead-letter topics. */
-    static final int WITH_DEAD_LETTERS = 2;
+    /** Room for the headers of a letter, of which the group's id alone may have 32 KiB. */
+    private static final int HEADERS_BYTES = 64 << 10;
 
     private static final String OPEN = "errors.deadletterqueue.group.enable=true";
 
@@ -32,11 +36,7 @@ final class DeadLetterTopics {
 
     /** Returns whether a group has a dead-letter topic, whatever its state. Safe on any thread. */
     boolean hasTopic(String groupId) {
-        return areSupported(images.get()) && !nameOf(groupId).isEmpty();
-    }
-
-    private static boolean areSupported(ClusterImage image) {
-        return image.features().level(SHARE_VERSION) >= WITH_DEAD_LETTERS;
+        return !nameOf(groupId).isEmpty();
     }
 
     private String nameOf(String groupId) {
@@ -51,10 +51,33 @@ final class DeadLetterTopics {
         ClusterImage image = images.get();
         if (!isLedHere(records, image))
             return new Destination.NextLeader();
-        String groupId = records.partition().groupId();
-        if (!hasTopic(groupId))
-            return new Destination.None();
-        String name = nameOf(groupId);
+        String name = nameOf(records.partition().groupId());
+        return switch (name) {
+            case "" -> new Destination.None();
+            case AutomaticLetterTopic.SELECTOR -> automatic(records, image);
+            default -> named(name, records, image);
+        };
+    }
+
+    private Destination automatic(GivenUp records, ClusterImage image) {
+        if (hasAuthorizer() && !KnownFeatures.isSupportedByNodes(image, KnownFeatures.DEAD_LETTER_RIGHTS, 1))
+            return new Destination.Unusable("Nodes of an earlier release would show the letters to users who may not"
+                    + " read their source. Upgrade all nodes, and unregister those that are gone.");
+        TopicImage source = sourceOf(records, image);
+        String name = AutomaticLetterTopic.of(source.name(), records.partition().groupId()).name();
+        TopicImage topic = image.topics().topic(name);
+        if (topic != null)
+            return in(topic, records);
+        // A letter may become the only copy of its record, so it gets as many replicas.
+        PartitionImage partition = source.partitions().get(records.partition().partition());
+        return missing(name, 1, (short) (partition.replicas().size() - partition.addingReplicas().size()), source);
+    }
+
+    private boolean hasAuthorizer() {
+        return !images.settings().broker().file().get(SecurityKeys.AUTHORIZER_CLASS_NAME).isEmpty();
+    }
+
+    private Destination named(String name, GivenUp records, ClusterImage image) {
         DynamicBrokerConfig broker = images.settings().broker();
         String prefix = broker.currentValue(ShareKeys.ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX);
         if (!name.startsWith(prefix))
@@ -66,10 +89,23 @@ final class DeadLetterTopics {
         if (topic != null)
             return in(topic, records);
         return broker.currentValue(ShareKeys.ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE)
-                ? new Destination.Missing(name)
+                ? missing(name, TopicCreator.DEFAULT, TopicCreator.DEFAULT, sourceOf(records, image))
                 : new Destination.Unusable(("The topic %s does not exist. Create it with %s, or set"
                         + " errors.deadletterqueue.auto.create.topics.enable=true for the brokers.")
                         .formatted(name, OPEN));
+    }
+
+    private static TopicImage sourceOf(GivenUp records, ClusterImage image) {
+        return Objects.requireNonNull(image.topics().topic(records.partition().topicId()));
+    }
+
+    private Destination missing(String name, int partitions, short replicas, TopicImage source) {
+        long largestLetter = (long) images.settings().of(source.name()).get(TopicKeys.MAX_MESSAGE_BYTES)
+                + HEADERS_BYTES;
+        Map<String, String> configs = new HashMap<>(AutomaticLetterTopic.CONFIGS);
+        configs.put(TopicKeys.MAX_MESSAGE_BYTES.name(), Integer
+                .toString(Math.clamp(largestLetter, AutomaticLetterTopic.MAX_MESSAGE_BYTES, Integer.MAX_VALUE)));
+        return new Destination.Missing(TopicCreator.topic(name, partitions, replicas, configs));
     }
 
     private boolean isLedHere(GivenUp records, ClusterImage image) {

@@ -6,6 +6,7 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.share.DeadLetters;
 import io.tidemark.broker.share.DeadLetters.GivenUp;
+import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metrics.MetricSource;
@@ -14,17 +15,22 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.LogLimiter;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 
 /**
  * Takes what the leaders of share partitions have given up, and finds the queue of the dead-letter partition for it.
- * Owned by the shard, except {@link #write}, which is safe on any thread.
+ * Owned by the shard, except {@link #write} and {@link #obstacle}, which are safe on any thread.
  */
 public final class DeadLetterWriter implements DeadLetters {
     /** The minimum time between two warnings about the same subject, and the most subjects in that time. */
     static final int WARNING_MS = 60_000;
     private static final int MAX_WARNINGS = 100;
+
+    /** The pause for letters that cannot be written until an operator acts. */
+    static final int HOLD_MS = 5_000;
 
     private final Shard shard;
     private final MetadataCache images;
@@ -48,14 +54,19 @@ public final class DeadLetterWriter implements DeadLetters {
         topics = new DeadLetterTopics(images);
         services = new LetterQueue.Services(shard, clock, topics, new SourceRecords(replicas, io),
                 new CopyBudget(), new LetterAppends(images, replicas, peers, clock),
-                new DeadLetterCounts(shard, topics::hasTopic),
+                new DeadLetterCounts(shard, topics::hasTopic), new LetterObstacles(),
                 new LogLimiter<>(clock, WARNING_MS, MAX_WARNINGS));
-        missing = new MissingTopics(shard, creator, this::route, this::drop);
+        missing = new MissingTopics(shard, creator, this::route, this::hold);
     }
 
     /** Returns the counts of letters by group. */
     public MetricSource metrics() {
         return services.counts();
+    }
+
+    /** Returns why letters of a share partition cannot be written, with the remedy. Safe on any thread. */
+    public Optional<String> obstacle(SharePartitionId partition) {
+        return services.obstacles().of(partition);
     }
 
     @Override
@@ -75,26 +86,30 @@ public final class DeadLetterWriter implements DeadLetters {
 
     private void route(PendingLetters letters) {
         switch (topics.of(letters.records())) {
-            case Destination.NextLeader _ -> {
-                // It finds the records as they are, and gives them up again.
+            // The next leader finds the records as they are, and gives them up again.
+            case Destination.NextLeader _ -> services.obstacles().remove(letters);
+            case Destination.None _ -> {
+                services.obstacles().remove(letters);
+                letters.end();
             }
-            case Destination.None _ -> letters.end();
-            case Destination.Missing(String topic) -> missing.add(topic, letters);
-            case Destination.Unusable(String why) -> drop(letters, why);
+            case Destination.Missing(CreatableTopic topic) -> missing.add(topic, letters);
+            case Destination.Unusable(String why) -> hold(letters, why);
             case Destination.Found found ->
                 queues.computeIfAbsent(found.partition(), this::queue).add(letters);
         }
     }
 
     private LetterQueue queue(TopicIdPartition partition) {
-        return new LetterQueue(partition, services, this::route, () -> queues.remove(partition));
+        return new LetterQueue(partition, services, this::route, this::hold, () -> queues.remove(partition));
     }
 
-    private void drop(PendingLetters letters, String why) {
-        services.warn("Share group %s is dropping records that it cannot dead-letter"
+    /** Tries again later. Meanwhile the records stay in their share partition, and other letters go on. */
+    private void hold(PendingLetters letters, String why) {
+        services.warn("Share group %s is holding records that it cannot dead-letter"
                 .formatted(ConfigKey.quote(letters.groupId())), why);
         services.counts().failed(letters.groupId());
-        letters.end();
+        services.obstacles().put(letters, why);
+        shard.schedule(HOLD_MS, () -> route(letters));
     }
 
     @Override

@@ -31,8 +31,8 @@ final class LetterBatch {
     private final List<Part> parts = new ArrayList<>();
     private int maxBytes;
     private int bytes = RecordBatch.HEADER_BYTES;
+    private long heapBytes;
     private boolean isFull;
-    private boolean hasContent;
 
     LetterBatch(int maxLetters, long timestampMs) {
         this.maxLetters = maxLetters;
@@ -60,20 +60,18 @@ final class LetterBatch {
         return parts.getLast().endOffset();
     }
 
-    /** Adds the next letter of the last part, unless the batch is full. Omits a content that no batch has room for. */
+    /** Adds the next letter of the last part, unless the batch is full. The leader judges one that is too large alone. */
     void add(RecordContent content) {
         Part part = parts.getLast();
         SimpleRecord letter = part.letters().letter(part.endOffset(), timestampMs, content);
-        if (RecordBatch.HEADER_BYTES + size(letter) > maxBytes)
-            letter = part.letters().letter(part.endOffset(), timestampMs, RecordContent.NONE);
         int more = size(letter);
         isFull |= !letters.isEmpty() && bytes + more > maxBytes;
         if (isFull)
             return;
         letters.add(letter);
         bytes += more;
-        hasContent |= letter.key() != null || letter.value() != null;
-        isFull = letters.size() >= maxLetters || bytes >= FULL_BYTES;
+        heapBytes += content.bytes();
+        isFull = letters.size() >= maxLetters || Math.max(bytes, heapBytes) >= FULL_BYTES;
         parts.set(parts.size() - 1, new Part(part.letters(), part.endOffset() + 1));
     }
 
@@ -92,11 +90,6 @@ final class LetterBatch {
 
     int size() {
         return letters.size();
-    }
-
-    /** Returns whether a letter has the key or the value of its record. */
-    boolean hasContent() {
-        return hasContent;
     }
 
     /** Returns its parts, each with at least one letter once the batch is complete. */

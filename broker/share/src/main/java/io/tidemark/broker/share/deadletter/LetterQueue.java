@@ -1,6 +1,5 @@
 package io.tidemark.broker.share.deadletter;
 
-import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.Backoff;
@@ -9,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -40,7 +40,8 @@ final class LetterQueue {
 
     /** What the queues of all partitions share. */
     record Services(Shard shard, Clock clock, DeadLetterTopics topics, SourceRecords source,
-            CopyBudget budget, LetterAppends appends, DeadLetterCounts counts, LogLimiter<String> warnings) {
+            CopyBudget budget, LetterAppends appends, DeadLetterCounts counts, LetterObstacles obstacles,
+            LogLimiter<String> warnings) {
         /** @param subject what the warning is about, such as a group; it begins the line */
         void warn(String subject, String sentences) {
             warnings.admit(subject).ifPresent(_ -> LOG.warn("{}: {}", subject, sentences));
@@ -50,6 +51,7 @@ final class LetterQueue {
     private final TopicIdPartition partition;
     private final Services services;
     private final Consumer<PendingLetters> redirect;
+    private final BiConsumer<PendingLetters, String> hold;
     private final Runnable onIdle;
     private final Deque<PendingLetters> waiting = new ArrayDeque<>();
     private boolean isActive;
@@ -61,13 +63,15 @@ final class LetterQueue {
 
     /**
      * @param redirect called on the shard with letters that do not belong here, or not any more
+     * @param hold called on the shard with letters whose next one the topic does not take, and the reason
      * @param onIdle called on the shard when the queue has no letters
      */
     LetterQueue(TopicIdPartition partition, Services services, Consumer<PendingLetters> redirect,
-            Runnable onIdle) {
+            BiConsumer<PendingLetters, String> hold, Runnable onIdle) {
         this.partition = partition;
         this.services = services;
         this.redirect = redirect;
+        this.hold = hold;
         this.onIdle = onIdle;
     }
 
@@ -98,7 +102,7 @@ final class LetterQueue {
             }
             batch.begin(next, found.maxBytes());
             if (found.isCopying()) {
-                reserve(LetterBatch.FULL_BYTES + (long) found.maxBytes(),
+                reserve(Math.min(LetterBatch.FULL_BYTES + (long) found.maxBytes(), CopyBudget.MAX_SHARE_BYTES),
                         () -> copy(batch, found.maxBytes()));
                 return;
             }
@@ -122,8 +126,6 @@ final class LetterQueue {
     /** Reads the contents for the last part of the batch, and adds the letters. */
     private void copy(LetterBatch batch, int maxBytes) {
         PendingLetters letters = batch.parts().getLast().letters();
-        if (letters.isBare(batch.nextOffset()))
-            batch.add(RecordContent.NONE);
         long first = batch.nextOffset();
         long last = Math.min(letters.records().lastOffset(), first + batch.room() - 1);
         if (batch.isFull() || first > last) {
@@ -143,6 +145,13 @@ final class LetterQueue {
                 while (!batch.isFull() && batch.nextOffset() < Math.min(end, last + 1))
                     batch.add(byOffset.getOrDefault(batch.nextOffset(), RecordContent.NONE));
                 copy(batch, maxBytes);
+            }
+            case SourceRecords.Result.TooLarge _ -> {
+                PendingLetters tooLarge = batch.removeEmptyPart();
+                if (tooLarge != null)
+                    hold.accept(tooLarge, "The record at offset %d is too large for %s. Raise max.message.bytes of that topic."
+                            .formatted(tooLarge.nextOffset(), partition.topic()));
+                fill(batch);
             }
             case SourceRecords.Result.Unavailable _ -> {
                 PendingLetters unreadable = batch.removeEmptyPart();
@@ -192,36 +201,35 @@ final class LetterQueue {
         maxLetters = Math.min(MAX_LETTERS, 2 * maxLetters);
         for (LetterBatch.Part each : batch.parts()) {
             services.counts().written(each.letters().groupId(), each.count());
+            services.obstacles().remove(each.letters());
             each.letters().endedBelow(each.endOffset());
         }
         putBack(batch);
         begin();
     }
 
-    /** Tries smaller batches until it is clear which letters are refused, and those without contents. */
+    /** Tries smaller batches until it is clear which letter is refused. */
     private void refused(LetterBatch batch, AppendResult result) {
-        countFailure(batch);
         maxLetters = Math.max(1, batch.size() / 2);
-        LetterBatch.Part first = batch.parts().getFirst();
-        if (batch.size() == 1 && batch.hasContent())
-            first.letters().omitNextContent();
-        else if (batch.size() == 1) {
-            services.warn("Share group %s is dropping records that it cannot dead-letter"
-                    .formatted(ConfigKey.quote(first.letters().groupId())),
+        if (batch.size() == 1)
+            hold.accept(batch.parts().getFirst().letters(),
                     "%s rejects them with %s. Change the config of that topic.".formatted(
                             partition.topicPartition(), result));
-            first.letters().endedBelow(first.endOffset());
+        else {
+            countFailure(batch);
+            putBack(batch);
         }
-        putBack(batch);
         begin();
     }
 
     private void failed(LetterBatch batch, AppendResult result) {
         countFailure(batch);
-        if (pauseMs >= LONG_PAUSE_MS)
-            services.warn("Share groups are waiting for their dead-letter topic",
-                    "%s is not accepting records: %s. %s".formatted(partition.topicPartition(), result,
-                            remedy(result.error())));
+        if (pauseMs >= LONG_PAUSE_MS) {
+            String why = "%s is not accepting records: %s. %s".formatted(partition.topicPartition(), result,
+                    remedy(result.error()));
+            services.warn("Share groups are waiting for their dead-letter topic", why);
+            batch.parts().forEach(each -> services.obstacles().put(each.letters(), why));
+        }
         putBack(batch);
         services.shard().schedule(pauseMs, this::begin);
         pauseMs = Backoff.doubledMs(pauseMs, MAX_PAUSE_MS, 1);

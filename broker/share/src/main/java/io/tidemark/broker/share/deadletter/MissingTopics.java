@@ -1,7 +1,6 @@
 package io.tidemark.broker.share.deadletter;
 
 import io.tidemark.broker.api.TopicCreator;
-import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.port.Shard;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,15 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 
-/** Creates missing dead-letter topics with the cluster's defaults, while their letters wait. Owned by the shard. */
+/** Creates missing dead-letter topics while their letters wait. Owned by the shard. */
 final class MissingTopics {
     /** Delay after a request, in milliseconds: a new topic is in this broker's metadata a moment later. */
     static final int RETRY_MS = 200;
-
-    private static final Map<String, String> CONFIGS = Map.of(
-            TopicKeys.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.name(), "true",
-            TopicKeys.MESSAGE_TIMESTAMP_TYPE.name(), "CreateTime");
 
     private final Shard shard;
     private final TopicCreator creator;
@@ -38,16 +34,15 @@ final class MissingTopics {
         this.refused = refused;
     }
 
-    void add(String topic, PendingLetters letters) {
-        List<PendingLetters> known = waiting.get(topic);
+    void add(CreatableTopic topic, PendingLetters letters) {
+        List<PendingLetters> known = waiting.get(topic.name());
         if (known != null) {
             known.add(letters);
             return;
         }
-        waiting.put(topic, new ArrayList<>(List.of(letters)));
-        creator.create(
-                List.of(TopicCreator.topic(topic, TopicCreator.DEFAULT, TopicCreator.DEFAULT, CONFIGS)), null,
-                result -> shard.schedule(RETRY_MS, () -> end(topic, result)));
+        waiting.put(topic.name(), new ArrayList<>(List.of(letters)));
+        creator.create(List.of(topic), null,
+                result -> shard.schedule(RETRY_MS, () -> end(topic.name(), result)));
     }
 
     private void end(String topic, TopicCreator.Result result) {

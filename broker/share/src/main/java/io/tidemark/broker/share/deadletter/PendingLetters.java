@@ -2,18 +2,20 @@ package io.tidemark.broker.share.deadletter;
 
 import io.tidemark.broker.share.DeadLetters.GivenUp;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /** The letters for some records that were given up together. They are written in order. Owned by the shard. */
 final class PendingLetters {
-    private static final String TOPIC = "__dlq.errors.topic";
-    private static final String PARTITION = "__dlq.errors.partition";
-    private static final String OFFSET = "__dlq.errors.offset";
-    private static final String GROUP = "__dlq.errors.group";
-    private static final String DELIVERY_COUNT = "__dlq.errors.delivery.count";
-    private static final String MESSAGE = "__dlq.errors.message";
+    private static final String PREFIX = "__dlq.errors.";
+    private static final String TOPIC = PREFIX + "topic";
+    private static final String PARTITION = PREFIX + "partition";
+    private static final String OFFSET = PREFIX + "offset";
+    private static final String GROUP = PREFIX + "group";
+    private static final String DELIVERY_COUNT = PREFIX + "delivery.count";
+    private static final String MESSAGE = PREFIX + "message";
 
     /** Kafka's sentences, which programs may compare. */
     private static final String REJECTED = "Offset rejected by client.";
@@ -23,9 +25,6 @@ final class PendingLetters {
     private final String topic;
     private final Runnable done;
     private long nextOffset;
-
-    /** The offset of a record whose content the dead-letter topic has refused; -1 if there is none. */
-    private long bareOffset = -1;
 
     /** @param topic the name of the records' topic */
     PendingLetters(GivenUp records, String topic, Runnable done) {
@@ -53,7 +52,7 @@ final class PendingLetters {
         return nextOffset;
     }
 
-    /** Records that all letters below an offset are written, or cannot be. */
+    /** Records that all letters below an offset are written, or not wanted. */
     void endedBelow(long offset) {
         if (offset <= nextOffset || offset > records.lastOffset() + 1)
             throw new IllegalStateException("%s cannot end at %d".formatted(this, offset));
@@ -71,23 +70,16 @@ final class PendingLetters {
         return nextOffset > records.lastOffset();
     }
 
-    /** Leaves out the content of the next letter. */
-    void omitNextContent() {
-        bareOffset = nextOffset;
-    }
-
-    /** Returns whether the letter for an offset must not have the record's content. */
-    boolean isBare(long offset) {
-        return offset == bareOffset;
-    }
-
+    /** A record that is a letter itself loses its headers about that, since those of the new letter must be unique. */
     SimpleRecord letter(long offset, long timestampMs, RecordContent content) {
-        Header[] headers = {header(TOPIC, topic),
+        Stream<Header> added = Stream.of(header(TOPIC, topic),
             header(PARTITION, Integer.toString(records.partition().partition())),
             header(OFFSET, Long.toString(offset)), header(GROUP, groupId()),
             header(DELIVERY_COUNT, Integer.toString(records.deliveryCount())),
-            header(MESSAGE, records.isRejected() ? REJECTED : DELIVERED_TOO_OFTEN)};
-        return new SimpleRecord(timestampMs, content.key(), content.value(), headers);
+            header(MESSAGE, records.isRejected() ? REJECTED : DELIVERED_TOO_OFTEN));
+        Stream<Header> copied = content.headers().stream().filter(each -> !each.key().startsWith(PREFIX));
+        return new SimpleRecord(timestampMs, content.key(), content.value(),
+                Stream.concat(copied, added).toArray(Header[]::new));
     }
 
     private static Header header(String key, String value) {

@@ -6,17 +6,25 @@ import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the keys and values of some records out of a region of a log. Other records are skipped while they are
+ * Copies the keys, values and headers of some records out of a region of a log. Other records are skipped while they are
  * decompressed, so they take no memory, however large they are. Used by one thread, which it blocks.
  */
 final class RecordCopier {
     private static final Logger LOG = LoggerFactory.getLogger(RecordCopier.class);
+
+    /** The heap of further headers counts towards the size of their record. */
+    private static final int FREE_HEADERS = 1_000;
 
     /** A batch is damaged. */
     static final class DamagedBatch extends Exception {
@@ -38,7 +46,7 @@ final class RecordCopier {
      * The records to copy.
      *
      * @param last inclusive
-     * @param maxRecordBytes the largest key and value together; larger ones are left out
+     * @param maxRecordBytes copying ends before a larger record
      * @param maxBytes no further record is copied from this size on
      */
     record Wanted(long first, long last, int maxRecordBytes, int maxBytes) {}
@@ -47,13 +55,14 @@ final class RecordCopier {
     private final Map<Long, RecordContent> copied = new HashMap<>();
     private long nextOffset;
     private long copiedBytes;
+    private boolean isAtTooLargeRecord;
 
     RecordCopier(Wanted wanted) {
         this.wanted = wanted;
         nextOffset = wanted.first();
     }
 
-    /** Returns the contents by offset; records that do not exist or are too large have none. */
+    /** Returns the contents by offset; records that do not exist have none. */
     Map<Long, RecordContent> copied() {
         return copied;
     }
@@ -63,8 +72,13 @@ final class RecordCopier {
         return nextOffset;
     }
 
+    /** Returns whether the first wanted record is too large, so that nothing is known. */
+    boolean isFirstTooLarge() {
+        return isAtTooLargeRecord && nextOffset == wanted.first();
+    }
+
     private boolean isDone() {
-        return nextOffset > wanted.last() || copiedBytes >= wanted.maxBytes();
+        return isAtTooLargeRecord || nextOffset > wanted.last() || copiedBytes >= wanted.maxBytes();
     }
 
     /** Reads a region that begins with the batch of the first wanted record, or the next one. */
@@ -113,22 +127,39 @@ final class RecordCopier {
         long offset = batch.baseOffset() + records.offsetDelta();
         if (offset > batch.lastOffset())
             throw new IOException("a record has an offset of a later batch");
-        if (offset >= nextOffset && offset <= wanted.last())
-            copyContent(offset, records);
+        if (offset >= nextOffset && offset <= wanted.last()) {
+            RecordContent content = readContent(records);
+            if (content == null) {
+                isAtTooLargeRecord = true;
+                nextOffset = offset;
+                return;
+            }
+            copied.put(offset, content);
+            copiedBytes += content.bytes();
+        }
         records.skipRemaining();
         nextOffset = Math.max(nextOffset, offset + 1);
     }
 
-    private void copyContent(long offset, RecordInput records) throws IOException {
-        long keyBytes = records.number();
-        if (keyBytes > wanted.maxRecordBytes())
-            return;
-        ByteBuffer key = records.bytes(keyBytes);
-        long valueBytes = records.number();
-        if (valueBytes > wanted.maxRecordBytes() - Math.max(0, keyBytes))
-            return;
-        RecordContent content = new RecordContent(key, records.bytes(valueBytes));
-        copied.put(offset, content);
-        copiedBytes += content.bytes();
+    /** Returns null if the record is too large. */
+    private @Nullable RecordContent readContent(RecordInput records) throws IOException {
+        long room = wanted.maxRecordBytes() - records.remaining();
+        if (room < 0)
+            return null;
+        ByteBuffer key = records.bytes(records.number());
+        ByteBuffer value = records.bytes(records.number());
+        long count = records.number();
+        if (count > records.remaining())
+            throw new IOException("a record has fewer headers than it declares");
+        if (count > Math.max(FREE_HEADERS, room / RecordContent.HEADER_BYTES))
+            return null;
+        List<Header> headers = new ArrayList<>();
+        while (headers.size() < count) {
+            ByteBuffer name = records.bytes(records.number());
+            if (name == null)
+                throw new IOException("a header has no name");
+            headers.add(new RecordHeader(name, records.bytes(records.number())));
+        }
+        return new RecordContent(key, value, headers);
     }
 }

@@ -41,9 +41,12 @@ final class SourceRecords {
          * The contents of the first of the wanted records.
          *
          * @param endOffset the offset up to which they are known; at least one record's are
-         * @param byOffset nothing for records that the log does not have any more, or that are too large
+         * @param byOffset nothing for records that the log does not have any more
          */
         record Copied(long endOffset, Map<Long, RecordContent> byOffset) implements Result {}
+
+        /** The first one is larger than wanted. */
+        record TooLarge() implements Result {}
 
         /** They cannot be read now. */
         record Unavailable() implements Result {}
@@ -133,7 +136,8 @@ final class SourceRecords {
             if (region.bytes() > MAX_BATCH_BYTES)
                 throw new RecordCopier.DamagedBatch(0);
             copier.run(region);
-            callback.accept(new Result.Copied(copier.nextOffset(), copier.copied()));
+            callback.accept(copier.isFirstTooLarge() ? new Result.TooLarge()
+                    : new Result.Copied(copier.nextOffset(), copier.copied()));
         } catch (RecordCopier.DamagedBatch e) {
             if (copier.nextOffset() > wanted.first()) {
                 callback.accept(new Result.Copied(copier.nextOffset(), copier.copied()));

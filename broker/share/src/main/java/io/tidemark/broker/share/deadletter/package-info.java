@@ -1,6 +1,6 @@
 /**
  * Writes what share groups have given up to their dead-letter topics (KIP-1191): one record for each offset, a letter,
- * with headers that say where the record was and why it was given up.
+ * which is a copy with further headers that say where the record was and why it was given up.
  *
  * <pre>
  *   the leader of a share partition
@@ -14,7 +14,7 @@
  *
  * <p><b>Nothing is lost</b> as long as this broker leads the source partition: a batch that fails is rebuilt and sent
  * again, with a growing pause. Each time the group's config and the topic are looked up again, since both may change
- * meanwhile. Only letters that can never be written are dropped, with a warning that names the cause.
+ * meanwhile. Letters that their topic cannot take are held and tried again, with a warning that names the cause.
  *
  * <p><b>Memory.</b> What waits is only a range of offsets. Contents are read when their batch is being built, and
  * {@link io.tidemark.broker.share.deadletter.CopyBudget} limits those of all batches. There is no limit on waiting

@@ -55,7 +55,7 @@ abstract class ShareFetchFixture {
         id = broker.topic("t", 2);
         client = broker.connect();
         broker.setShareVersion(2);
-        broker.resetShareGroups("group", "earliest");
+        broker.setOnGroup("group", "share.release.backoff.mode", "off");
         shares.states.initialize(new SharePartitionId("group", id, 0), 1, ShareState.UNDECIDED, _ -> {});
     }
 

@@ -14,6 +14,7 @@ import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.ConfigResourceType;
@@ -60,6 +61,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -127,7 +129,12 @@ final class DeadLetterFixture {
 
     /** @param sourceConfig the config of the topic {@code orders} */
     DeadLetterFixture(Map<String, String> sourceConfig) {
-        NodeConfig config = NodeConfigs.of("process.roles=broker", "node.id=1",
+        this(sourceConfig, "");
+    }
+
+    /** @param authorizer the class of the broker's authorizer; empty for none */
+    DeadLetterFixture(Map<String, String> sourceConfig, String authorizer) {
+        NodeConfig config = NodeConfigs.of("authorizer.class.name=" + authorizer, "process.roles=broker", "node.id=1",
                 "listeners=PLAINTEXT://broker1:9092", "controller.quorum.voters=9@controller:9093",
                 "controller.listener.names=CONTROLLER", "remote.log.storage.system.enable=true",
                 "remote.log.storage.url=file:///remote");
@@ -145,10 +152,17 @@ final class DeadLetterFixture {
                     Outcome<ApiMessage> next = creations.poll();
                     callback.accept(next == null ? new Outcome.NotDone<>("no controller") : next);
                 }), this::send, scheduler.clock(), io);
-        apply(Events.featureLevel("share.version", 2), Events.registered(SELF, 10), Events.unfenced(SELF, 10),
+        apply(Events.featureLevel("share.version", 2), upgraded(SELF, 10), Events.unfenced(SELF, 10),
                 Events.registered(OTHER, 20), Events.unfenced(OTHER, 20));
         shard.run(() -> replicas.onRegistered(10));
         topic(SOURCE, 3, sourceConfig, SELF);
+    }
+
+    /** Returns the registration of a broker with all features of this release. */
+    static MetadataRecord upgraded(int brokerId, long epoch) {
+        return Events.record()
+                .setBrokerRegistered(Events.registration(brokerId, epoch).addAllFeatures(KnownFeatures.OF_BROKERS))
+                .build();
     }
 
     private LogStore openLogs(FailingFaultHandler faults, Executor io) {
@@ -217,9 +231,10 @@ final class DeadLetterFixture {
         apply(records.toArray(MetadataRecord[]::new));
     }
 
-    /** Sets configs of the group, with its dead-letter topic. */
+    /** Sets configs of the group. Unless they say otherwise, it names a topic, and its letters have no contents. */
     void group(String... keysAndValues) {
-        Map<String, String> config = new TreeMap<>(Map.of("errors.deadletterqueue.topic.name", LETTERS));
+        Map<String, String> config = new TreeMap<>(Map.of("errors.deadletterqueue.topic.name", LETTERS,
+                "errors.deadletterqueue.copy.record.enable", "false"));
         for (int i = 0; i < keysAndValues.length; i += 2)
             config.put(keysAndValues[i], keysAndValues[i + 1]);
         apply(Events.config(ConfigResourceType.GROUP, GROUP, config));
@@ -302,6 +317,11 @@ final class DeadLetterFixture {
         giveUp(partition, first, last, 1, true, callback);
     }
 
+    /** Returns why the letters of a source partition cannot be written. */
+    Optional<String> obstacle(int partition) {
+        return writer.obstacle(new SharePartitionId(GROUP, image(SOURCE).id(), partition));
+    }
+
     void giveUp(int partition, long first, long last, int deliveries, boolean isRejected, Runnable callback) {
         TopicImage source = image(SOURCE);
         writer.write(new DeadLetters.GivenUp(new SharePartitionId(GROUP, source.id(), partition),
@@ -347,8 +367,12 @@ final class DeadLetterFixture {
     }
 
     List<MutableRecordBatch> batches(int partition) {
+        return batches(LETTERS, partition);
+    }
+
+    List<MutableRecordBatch> batches(String topic, int partition) {
         List<MutableRecordBatch> batches = new ArrayList<>();
-        on(LETTERS, partition, found -> {
+        on(topic, partition, found -> {
             long next = found.log().logStartOffset();
             while (next < found.log().logEndOffset()) {
                 LogRead.Records read = (LogRead.Records) found.log().read(next, Long.MAX_VALUE, 1, true);

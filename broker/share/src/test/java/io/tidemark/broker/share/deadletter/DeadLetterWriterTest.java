@@ -164,18 +164,25 @@ class DeadLetterWriterTest {
         assertThat(fixture.letters(0)).containsExactly("1 null=null", "2 null=null", "3 d=4");
     }
 
-    @Test
-    void aTooLargeRecordHasALetterWithoutContent() {
+    @ParameterizedTest
+    @ValueSource(ints = {950, 2_000})
+    void aRecordStaysWhileItsLetterIsTooLarge(int keyLength) {
         open(Map.of("max.message.bytes", "2000"));
         copy();
-        appendWords(0, "a", "b".repeat(2_000), "c".repeat(600), "d".repeat(600), "e");
-        fixture.reject(0, 0, 4);
-        fixture.passMs(200);
-        assertThat(fixture.letters(0)).containsExactly("0 a=a!", "1 null=null",
-                "2 " + "c".repeat(600) + "=" + "c".repeat(600) + "!",
-                "3 " + "d".repeat(600) + "=" + "d".repeat(600) + "!", "4 e=e!");
-        assertThat(fixture.batches(0)).allSatisfy(each -> assertThat(each.sizeInBytes()).isLessThan(2_000));
+        String large = "b".repeat(keyLength);
+        appendWords(0, "a", large, "c", "d");
+        fixture.reject(0, 0, 2);
+        fixture.reject(0, 3, 3);
+        fixture.passMs(3 * DeadLetterWriter.HOLD_MS);
+        assertThat(fixture.letters(0)).containsExactly("0 a=a!", "3 d=d!");
         assertThat(fixture.done()).isOne();
+        assertThat(fixture.obstacle(0)).get().asString().contains(LETTERS);
+
+        fixture.apply(Events.config(ConfigResourceType.TOPIC, LETTERS, Map.of("max.message.bytes", "9000")));
+        fixture.passMs(2 * DeadLetterWriter.HOLD_MS);
+        assertThat(fixture.letters(0)).endsWith("1 " + large + "=" + large + "!", "2 c=c!");
+        assertThat(fixture.done()).isEqualTo(2);
+        assertThat(fixture.obstacle(0)).isEmpty();
     }
 
     @Test
@@ -195,44 +202,47 @@ class DeadLetterWriterTest {
     // ---- groups without letters
 
     @Test
-    void aGroupWithoutATopicHasNoLetters() {
+    void aGroupWithAnEmptyTopicNameDropsItsRecords() {
         open(Map.of());
+        fixture.group("errors.deadletterqueue.topic.name", "");
         fixture.reject(0, 0, 0);
         assertThat(fixture.done()).isOne();
-        fixture.group("errors.deadletterqueue.topic.name", " ");
-        fixture.reject(0, 0, 0);
-        assertThat(fixture.done()).isEqualTo(2);
         assertThat(fixture.letters(0)).isEmpty();
     }
 
     @Test
-    void thereAreNoLettersBelowLevelTwoOfShareGroups() {
+    void levelOneOfShareGroupsDropsNoRecord() {
         open(Map.of());
         fixture.group();
         fixture.apply(Events.featureLevel("share.version", 1));
         fixture.reject(0, 0, 0);
-        assertThat(fixture.done()).isOne();
-        assertThat(fixture.letters(0)).isEmpty();
+        fixture.passMs(100);
+        assertThat(fixture.letters(0)).hasSize(1);
     }
 
     @ParameterizedTest
     @CsvSource({"dlq.none, The topic dlq.none does not exist",
         "dlq.closed, The topic dlq.closed is not enabled as a dead-letter topic",
         "other, The name of other does not start with dlq."})
-    void recordsAreDroppedWithOneWarningIfTheTopicCannotTakeLetters(String topic, String why) {
+    void recordsStayWithOneWarningUntilATopicTakesTheirLetters(String topic, String why) {
         fixture.topic("dlq.closed", 1, Map.of(), SELF);
         fixture.topic("other", 1, OPEN, SELF);
         fixture.group("errors.deadletterqueue.topic.name", topic);
         for (int offset = 0; offset < 3; offset++)
             fixture.reject(0, offset, offset);
         fixture.passMs(1);
-        assertThat(fixture.done()).isEqualTo(3);
+        assertThat(fixture.obstacle(0)).get().asString().startsWith(why);
         assertThat(warnings.messages()).singleElement().asString().startsWith(
-                "Share group \"g\" is dropping records that it cannot dead-letter: " + why);
-        fixture.passMs(DeadLetterWriter.WARNING_MS);
-        fixture.reject(0, 3, 3);
-        fixture.passMs(1);
+                "Share group \"g\" is holding records that it cannot dead-letter: " + why);
+        fixture.passMs(DeadLetterWriter.WARNING_MS + DeadLetterWriter.HOLD_MS);
         assertThat(warnings.messages()).hasSize(2);
+        assertThat(fixture.done()).isZero();
+
+        open(Map.of());
+        fixture.group();
+        fixture.passMs(2 * DeadLetterWriter.HOLD_MS);
+        assertThat(fixture.letters(0)).hasSize(3);
+        assertThat(fixture.done()).isEqualTo(3);
     }
 
     @Test
@@ -249,13 +259,14 @@ class DeadLetterWriterTest {
     // ---- topics that refuse letters
 
     @Test
-    void onlyTheLettersThatTheTopicRefusesAreDropped() {
+    void aRefusedLetterHoldsUpOnlyThoseThatWereGivenUpWithIt() {
         open(Map.of("cleanup.policy", "compact"));
         copy();
         fixture.append(0, Compression.NONE, fixture.record("a", "1"), fixture.record("b", "2"),
                 fixture.record(null, "3"), fixture.record("d", "4"), fixture.record("e", "5"));
-        fixture.reject(0, 0, 4);
-        fixture.passMs(1_000);
+        fixture.reject(0, 0, 2);
+        fixture.reject(0, 3, 4);
+        fixture.passMs(3 * DeadLetterWriter.HOLD_MS);
         assertThat(fixture.letters(0)).containsExactly("0 a=1", "1 b=2", "3 d=4", "4 e=5");
         assertThat(fixture.done()).isOne();
         assertThat(warnings.messages()).singleElement().asString()
@@ -265,7 +276,7 @@ class DeadLetterWriterTest {
 
     /** The letter just fits into a batch, but the leader recompresses it, which makes it larger here. */
     @Test
-    void aRefusedContentIsLeftOut() {
+    void aRefusedContentIsNotLeftOut() {
         open(Map.of());
         copy();
         byte[] noise = new byte[1_000];
@@ -280,8 +291,9 @@ class DeadLetterWriterTest {
                 Map.of("max.message.bytes", "" + bytes, "compression.type", "gzip")));
         fixture.reject(0, 0, 1);
         fixture.passMs(1_000);
-        assertThat(fixture.letters(0).subList(1, 3)).containsExactly("0 null=null", "1 b=2");
-        assertThat(warnings.messages()).isEmpty();
+        assertThat(fixture.letters(0)).hasSize(1);
+        assertThat(fixture.done()).isOne();
+        assertThat(fixture.obstacle(0)).get().asString().contains("MESSAGE_TOO_LARGE");
     }
 
     // ---- topics that are created
@@ -297,8 +309,9 @@ class DeadLetterWriterTest {
         assertThat(fixture.created).singleElement().satisfies(request -> {
             CreatableTopic topic = ((CreateTopicsRequestData) request).topics().iterator().next();
             assertThat(topic.name()).isEqualTo(LETTERS);
-            assertThat(topic.configs()).extracting(each -> each.name() + "=" + each.value()).containsExactly(
-                    "errors.deadletterqueue.group.enable=true", "message.timestamp.type=CreateTime");
+            assertThat(topic.configs()).extracting(each -> each.name() + "=" + each.value()).contains(
+                    "errors.deadletterqueue.group.enable=true", "message.timestamp.type=CreateTime",
+                    "retention.ms=-1");
         });
         assertThat(fixture.done()).isZero();
         open(Map.of());
@@ -317,7 +330,7 @@ class DeadLetterWriterTest {
         assertThat(fixture.created.size()).isBetween(5, 30);
         fixture.creations.add(answer(Errors.INVALID_TOPIC_EXCEPTION));
         fixture.passMs(1_000);
-        assertThat(fixture.done()).isOne();
+        assertThat(fixture.done()).isZero();
         assertThat(warnings.messages()).singleElement().asString()
                 .contains("Failed to create topic dlq.orders: INVALID_TOPIC_EXCEPTION: why");
     }

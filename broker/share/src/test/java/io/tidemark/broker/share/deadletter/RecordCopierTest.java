@@ -13,10 +13,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
@@ -79,12 +82,24 @@ class RecordCopierTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void largeRecordsAreSkipped(boolean isPacked) throws Exception {
+    void copyingEndsBeforeATooLargeRecord(boolean isPacked) throws Exception {
         Compression compression = isPacked ? Compression.zstd().build() : Compression.NONE;
         RecordCopier copier = run(new RecordCopier.Wanted(0, 2, 500, ANY_SIZE),
                 batch(compression, 10, 0), batch(compression, 10_000, 1), batch(compression, 10, 2));
-        assertThat(copied(copier)).containsOnlyKeys(0L, 2L);
-        assertThat(copier.nextOffset()).isEqualTo(3);
+        assertThat(copied(copier)).containsOnlyKeys(0L);
+        assertThat(copier.nextOffset()).isOne();
+        assertThat(copier.isFirstTooLarge()).isFalse();
+        assertThat(run(new RecordCopier.Wanted(1, 2, 500, ANY_SIZE), batch(compression, 10_000, 1, 2))
+                .isFirstTooLarge()).isTrue();
+    }
+
+    @Test
+    void theHeapOfManyHeadersCountsTowardsTheSizeOfARecord() throws Exception {
+        Header[] headers = new Header[20_000];
+        Arrays.fill(headers, new RecordHeader("", new byte[0]));
+        ByteBuffer batch = MemoryRecords
+                .withRecords(Compression.NONE, new SimpleRecord(1, new byte[0], new byte[0], headers)).buffer();
+        assertThat(run(new RecordCopier.Wanted(0, 0, ANY_SIZE, ANY_SIZE), batch).isFirstTooLarge()).isTrue();
     }
 
     @Test

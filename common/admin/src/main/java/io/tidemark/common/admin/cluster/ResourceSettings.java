@@ -3,6 +3,7 @@ package io.tidemark.common.admin.cluster;
 import io.tidemark.common.admin.CommandException;
 import java.util.HashMap;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +13,12 @@ public record ResourceSettings(Map<String, String> values) {
     /** Reads them; those without a value are missing. */
     public static ResourceSettings read(ClusterClient clusterClient, ConfigResource.Type type, String name)
             throws CommandException {
+        return of(clusterClient.config(type, name));
+    }
+
+    public static ResourceSettings of(Config config) {
         Map<String, String> values = new HashMap<>();
-        for (ConfigEntry each : clusterClient.config(type, name).entries()) {
+        for (ConfigEntry each : config.entries()) {
             if (each.value() != null)
                 values.put(each.name(), each.value());
         }

@@ -86,6 +86,7 @@ public final class ClusterDiagnosis {
         findings.addAll(SingleCopyFindings.of(cluster));
         racks().ifPresent(racks -> findings.addAll(racks.findings()));
         findings.addAll(withoutReserve());
+        findings.addAll(DeadLetterFindings.of(cluster.letters()));
         findings.sort(Comparator.comparing(HealthFinding::severity));
         return findings;
     }

@@ -49,10 +49,15 @@ public final class HealthyFacts {
     public static String group(ObservedShareGroup group) {
         return "Group %s is healthy: it is %s with %s, and %s.".formatted(group.groupId(), group.state(),
                 ConsoleText.count(group.members(), "member"),
-                group.lag() == 0 ? withoutLag("is done with all records", group.unknownLag())
+                group.lag() == 0 ? withoutLag(doneWith(group.givenUp().waiting()), group.unknownLag())
                         : Wording.waiting(group.lag()) + " or " + (group.lag() == 1 ? "is" : "are")
                                 + " with members")
                 + group.unknownLag();
+    }
+
+    private static String doneWith(long letters) {
+        return letters == 0 ? "is done with all records"
+                : "has nothing to deliver, but up to " + ConsoleText.count(letters, "dead letter");
     }
 
     public static String group(ObservedGroup group) {

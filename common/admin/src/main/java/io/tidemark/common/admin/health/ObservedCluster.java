@@ -20,22 +20,24 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the brokers, ordered by id
  * @param partitions the partitions that were asked for, ordered by topic and number
  * @param minInsyncReplicas {@code min.insync.replicas} by topic; absent for topics whose configs were not read
+ * @param letters the dead letters of share groups; only read with all partitions
  * @param unread sentences about what could not be read
  */
 public record ObservedCluster(String clusterId, List<ObservedNode> nodes, ObservedQuorum quorum,
         List<ObservedPartition> partitions, Map<String, Integer> minInsyncReplicas,
-        List<ObservedFeature> features, List<String> unread) {
+        List<ObservedFeature> features, List<ObservedLetters> letters, List<String> unread) {
     public ObservedCluster {
         nodes = List.copyOf(nodes);
         partitions = List.copyOf(partitions);
         minInsyncReplicas = Map.copyOf(minInsyncReplicas);
         features = List.copyOf(features);
+        letters = List.copyOf(letters);
         unread = List.copyOf(unread);
     }
 
     /** The same cluster with only some of its partitions. */
     public ObservedCluster with(List<ObservedPartition> some) {
-        return new ObservedCluster(clusterId, nodes, quorum, some, minInsyncReplicas, features, unread);
+        return new ObservedCluster(clusterId, nodes, quorum, some, minInsyncReplicas, features, letters, unread);
     }
 
     /** What the automatic balance is doing, as far as a broker has been told; empty while it is off. */

@@ -14,10 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param partitions the partitions that it has read or that its members have
  * @param lockMs for how long a member may have a record; null if unknown
  * @param maxDeliveries after how many deliveries a record is given up; null if unknown
- * @param letters its dead-letter topic; null if it has none
  */
 public record ObservedShareGroup(String groupId, String state, int members, List<SharedPartition> partitions,
-        @Nullable Long lockMs, @Nullable Integer maxDeliveries, @Nullable LetterTopic letters) {
+        @Nullable Long lockMs, @Nullable Integer maxDeliveries, GivenUpRecords givenUp) {
     public ObservedShareGroup {
         partitions = List.copyOf(partitions);
     }
@@ -44,6 +43,11 @@ public record ObservedShareGroup(String groupId, String state, int members, List
             return inFlight == null ? 0 : inFlight.getOldestAcquisitionMs();
         }
 
+        /** Why its dead letters cannot be written; empty if they can, or if that is unknown. */
+        String letterObstacle() {
+            return inFlight == null ? "" : inFlight.getDeadLetterObstacle();
+        }
+
         boolean hasHttpReceivers() {
             return inFlight != null && inFlight.getHasHttpReceivers();
         }
@@ -60,19 +64,23 @@ public record ObservedShareGroup(String groupId, String state, int members, List
     }
 
     /**
-     * The topic for records that the group gives up.
+     * What becomes of the records that the group gives up.
      *
-     * @param obstacle why the group cannot use it, as the end of a sentence; empty if it can
-     * @param waiting how many letters at most were not sent back yet
+     * @param isDropping whether the group is set to drop them
+     * @param obstacle why it cannot use the topic that it names, as a sentence; empty if it can
+     * @param topics its usable dead-letter topics that exist
      */
-    public record LetterTopic(String name, String obstacle, long waiting) {}
+    public record GivenUpRecords(boolean isDropping, String obstacle, List<ObservedLetters> topics) {
+        long waiting() {
+            return topics.stream().mapToLong(ObservedLetters::waiting).sum();
+        }
+    }
 
     /** The topics that the group needs. */
     public Set<String> topics() {
         Set<String> topics = new TreeSet<>();
         partitions.forEach(each -> topics.add(each.topic()));
-        if (letters != null && letters.obstacle().isEmpty())
-            topics.add(letters.name());
+        givenUp.topics().forEach(each -> topics.add(each.topic()));
         return topics;
     }
 

@@ -1,9 +1,7 @@
 package io.tidemark.common.admin.health;
 
-import io.tidemark.common.admin.health.ObservedShareGroup.LetterTopic;
 import io.tidemark.common.admin.health.ObservedShareGroup.SharedPartition;
 import io.tidemark.common.admin.text.ConsoleText;
-import io.tidemark.common.admin.text.ShellWord;
 import io.tidemark.common.admin.text.Wording;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +32,8 @@ public final class ShareGroupDiagnosis {
         diagnosis.findHeldRecords();
         diagnosis.findExpiredReceipts();
         diagnosis.findFailingRecords();
-        if (group.letters() != null)
-            diagnosis.findDeadLetters(group.letters());
+        diagnosis.findUnwrittenLetters();
+        diagnosis.findings.addAll(DeadLetterFindings.of(group.givenUp().topics()));
         return List.copyOf(diagnosis.findings);
     }
 
@@ -119,28 +117,31 @@ public final class ShareGroupDiagnosis {
                         + (records == 1 ? " was" : " were") + " delivered " + many + " times or more.",
                 "Members release them, fail, or keep them for too long. After " + most
                         + " deliveries the group gives a record up"
-                        + (group.letters() == null ? ", and it is lost to the group." : "."),
+                        + (group.givenUp().isDropping() ? ", and it is lost to the group." : "."),
                 "Look for errors in the logs of the members"
-                        + (group.letters() == null
-                                ? "; with errors.deadletterqueue.topic.name the group keeps what it gives up."
+                        + (group.givenUp().isDropping()
+                                ? "; without its empty errors.deadletterqueue.topic.name the group keeps what it gives up."
                                 : "."),
                 names);
     }
 
-    private void findDeadLetters(LetterTopic letters) {
-        if (!letters.obstacle().isEmpty())
+    private void findUnwrittenLetters() {
+        if (!group.givenUp().obstacle().isEmpty()) {
             add("deadLetterTopicUnusable", Severity.DEGRADED,
-                    "Group " + group.groupId() + " drops the records that it gives up.",
-                    "Its dead-letter topic " + letters.name() + " " + letters.obstacle() + ".",
+                    "Group " + group.groupId() + " cannot write dead letters, so it holds the records that it gives up.",
+                    group.givenUp().obstacle(),
                     "Create the topic with errors.deadletterqueue.group.enable=true, or set that config.",
                     PartitionNames.NONE);
-        else if (letters.waiting() > 0)
-            add("deadLetters", Severity.NOTICE,
-                    "Up to " + ConsoleText.count(letters.waiting(), "dead letter") + " in " + letters.name()
-                            + (letters.waiting() == 1 ? " has" : " have") + " not been sent back.",
-                    "Members have rejected the records, or they were delivered too often.",
-                    "Correct the cause; then 'tidemark groups redrive " + ShellWord.of(group.groupId())
-                            + "' shows what it would send back, and does so with --yes.",
-                    PartitionNames.NONE);
+            return;
+        }
+        List<SharedPartition> holding = partitions(each -> !each.letterObstacle().isEmpty());
+        if (holding.isEmpty())
+            return;
+        PartitionNames names = names(holding);
+        add("deadLettersHeld", Severity.DEGRADED,
+                "Group " + group.groupId() + " cannot write the dead letters of " + names.counted("partition") + ".",
+                holding.getFirst().letterObstacle(),
+                "The records stay until they are written, and count towards share.partition.max.record.locks.",
+                names);
     }
 }

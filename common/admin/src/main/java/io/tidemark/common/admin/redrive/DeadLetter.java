@@ -5,6 +5,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
@@ -49,9 +50,10 @@ record DeadLetter(ConsumerRecord<byte[], byte[]> record, RecordPlace place, Reco
                 (int) number(record, DELIVERIES, Integer.MAX_VALUE), reason(record));
     }
 
-    /** Whether the dead letter has a copy of the record's key and value; Kafka copies no headers. */
+    /** Whether the dead letter has a copy of the record's key, value or headers. */
     boolean hasCopy() {
-        return record.key() != null || record.value() != null;
+        return record.key() != null || record.value() != null
+                || Stream.of(record.headers().toArray()).anyMatch(each -> !each.key().startsWith(HEADERS));
     }
 
     private static @Nullable Header only(ConsumerRecord<byte[], byte[]> record, String name)

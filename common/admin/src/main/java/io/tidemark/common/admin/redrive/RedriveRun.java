@@ -9,6 +9,7 @@ import io.tidemark.common.admin.redrive.RedriveLoop.LetterRange;
 import io.tidemark.common.admin.redrive.RedriveLoop.Services;
 import io.tidemark.common.admin.redrive.RedriveLoop.Wanted;
 import io.tidemark.common.port.Clock;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates the clients of one redrive, or of its preview, and runs it. Owned by one thread, except {@link #stop}. */
 public final class RedriveRun {
-    public static final String LETTERS_TOPIC = "errors.deadletterqueue.topic.name";
     /**
      * A consumer that moves to another partition waits for its last fetch, so that must not wait for new records.
      */
@@ -77,9 +77,12 @@ public final class RedriveRun {
         stopped.complete(true);
     }
 
-    public void run(String lettersTopic, RedriveReport report) throws CommandException {
-        run(TopicPartitions.read(clusterClient, lettersTopic, List.of(), AclOperation.READ),
-                OriginTopics.read(clusterClient, wanted.group(), wanted.filter().topics()), report);
+    public void run(List<String> lettersTopics, RedriveReport report) throws CommandException {
+        List<TopicPartition> letters = new ArrayList<>();
+        for (String each : lettersTopics)
+            letters.addAll(TopicPartitions.read(clusterClient, each, List.of(), AclOperation.READ));
+        if (!letters.isEmpty())
+            run(letters, OriginTopics.read(clusterClient, wanted.group(), wanted.filter().topics()), report);
     }
 
     private void run(List<TopicPartition> letters, OriginTopics origins,

@@ -21,8 +21,8 @@ record RestoredRecord(DeadLetter letter, ProducerRecord<byte[], byte[]> record) 
     static final long MAX_CLOCK_DIFFERENCE_MS = 60_000;
 
     /**
-     * Restores the record as it was, with a new timestamp. The copy in the dead letter has no headers, so it counts only
-     * if the record itself is gone.
+     * Restores the record as it was, with a new timestamp. A letter of Kafka or of an earlier release lacks the
+     * headers, so its copy counts only if the record itself is gone.
      *
      * @param original the record at the origin's offset
      */

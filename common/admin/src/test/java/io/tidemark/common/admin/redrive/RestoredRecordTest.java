@@ -50,6 +50,16 @@ class RestoredRecordTest {
     }
 
     @Test
+    void aCopyKeepsItsHeadersEvenWithoutAKeyAndAValue() throws Exception {
+        Map<String, String> headers = LetterFixture.headers(12, "poison");
+        headers.put("trace", "7");
+        DeadLetter letter = DeadLetter.parse(
+                LetterFixture.record(LetterFixture.LETTERS, 17, LetterFixture.LETTER_TIME_MS, null, null, headers));
+        assertThat(RestoredRecord.of(letter, Optional.empty()).record().headers().toArray())
+                .extracting(Header::key).containsExactly("trace", RestoredRecord.FROM);
+    }
+
+    @Test
     void aRecordOfATopicThatWasMadeAgainIsAnotherOne() throws Exception {
         long later = LetterFixture.LETTER_TIME_MS + RestoredRecord.MAX_CLOCK_DIFFERENCE_MS + 1;
         assertSent(RestoredRecord.of(letter("k", "v"), original("another", later)), "v", RestoredRecord.FROM);

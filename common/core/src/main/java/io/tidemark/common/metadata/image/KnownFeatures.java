@@ -39,8 +39,8 @@ public final class KnownFeatures {
     public static final String STREAMS_VERSION = "streams.version";
 
     /**
-     * The feature that determines whether there are share groups (KIP-932); from level 2 on they may have dead-letter
-     * topics (KIP-1191).
+     * The feature that determines whether there are share groups (KIP-932). Kafka needs level 2 for dead-letter
+     * topics (KIP-1191); here they work at level 1 too.
      */
     public static final String SHARE_VERSION = "share.version";
 
@@ -78,6 +78,12 @@ public final class KnownFeatures {
     /** Says that a node supports {@code share.ordering}; otherwise as {@link #DAMAGED_REPLICAS}. */
     public static final String SHARE_ORDERING = "share.ordering";
 
+    /**
+     * Says that a node restricts automatic dead-letter topics to those with rights on their sources; otherwise as
+     * {@link #DAMAGED_REPLICAS}.
+     */
+    public static final String DEAD_LETTER_RIGHTS = "dead.letter.rights";
+
     /** Says that a node supports {@code scheduler.enable}; otherwise as {@link #DAMAGED_REPLICAS}. */
     public static final String SCHEDULER = "scheduler";
 
@@ -85,6 +91,7 @@ public final class KnownFeatures {
     public static final List<SupportedFeature> OF_BROKERS = Stream
             .concat(ALL.stream(),
                     Stream.of(feature(MIRROR_REVISION, 1, 1), feature(WRITE_SETTINGS, 1, 1),
+                            feature(DEAD_LETTER_RIGHTS, 1, 1),
                             feature(SHARE_ORDERING, 1, 1), feature(SCHEDULER, 1, 1)))
             .toList();
 

@@ -7,6 +7,7 @@ import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.common.admin.health.ObservedCluster;
 import io.tidemark.common.admin.health.ObservedDirectory;
 import io.tidemark.common.admin.health.ObservedFeature;
+import io.tidemark.common.admin.health.ObservedLetters;
 import io.tidemark.common.admin.health.ObservedNode;
 import io.tidemark.common.admin.health.ObservedPartition;
 import io.tidemark.common.admin.health.ObservedQuorum;
@@ -92,9 +93,12 @@ public final class ClusterReader {
         List<ObservedPartition> partitions = topicReader.partitions(topics, quorum);
         Map<String, Integer> minInsyncReplicas = topicReader.minInsyncReplicas(partitions);
         List<ObservedFeature> features = features();
+        boolean allRespond = nodes.stream().allMatch(each -> each.isFenced() || responsive.contains(each));
+        List<ObservedLetters> letters = topics != null ? List.of()
+                : new DeadLetterReader(clusterClient).readAll(partitions, allRespond, unread);
         return new ObservedCluster(clusterClient.await(cluster.clusterId()),
                 nodes(statuses, directories(responsive)), quorum, partitions, minInsyncReplicas, features,
-                unread);
+                letters, unread);
     }
 
     private KafkaFuture<QuorumInfo> describeQuorum() {

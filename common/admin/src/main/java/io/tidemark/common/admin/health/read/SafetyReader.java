@@ -61,7 +61,7 @@ public final class SafetyReader {
                 .gather(Gatherers.windowFixed(TopicReader.MAX_CONFIGS)).map(topics::minInsyncReplicas)
                 .forEach(minima::putAll);
         return new ObservedCluster(cluster.clusterId(), cluster.nodes(), cluster.quorum(),
-                cluster.partitions(), minima, cluster.features(), cluster.unread());
+                cluster.partitions(), minima, cluster.features(), cluster.letters(), cluster.unread());
     }
 
     private Set<Integer> currentVoters(QuorumInfo start) throws CommandException {

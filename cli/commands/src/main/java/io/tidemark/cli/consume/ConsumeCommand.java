@@ -16,6 +16,7 @@ import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.records.RecordPart;
 import io.tidemark.common.admin.registry.RegistryClient;
 import io.tidemark.common.admin.registry.TaggedPayload;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.system.SystemClock;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -110,6 +111,8 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
                     partition == null ? List.of() : List.of(partition), AclOperation.READ);
             LogOffsets offsets = new LogOffsets(clusterClient, isolation);
             boolean hasEnd = untilEnd || until != null;
+            if (hasEnd && !spec.commandLine().getParseResult().hasMatchedOption("--isolation"))
+                noteOpenTransactions(clusterClient, offsets, partitions);
             Map<TopicPartition, Long> ends = hasEnd || last != null
                     ? offsets.at(until == null ? End.LATEST : until, partitions) : Map.of();
             ConsumeLimits limits = new ConsumeLimits(max, timeout, hasEnd ? ends : Map.of());
@@ -130,6 +133,18 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
             }
         }
         return 0;
+    }
+
+    /** Output that ends at an open transaction would otherwise pass for the whole topic. */
+    private void noteOpenTransactions(ClusterClient clusterClient, LogOffsets committed,
+            List<TopicPartition> partitions) throws CommandException {
+        // In this order, a record that arrives in between cannot be taken for an open transaction.
+        Map<TopicPartition, Long> highWatermarks = new LogOffsets(clusterClient).latest(partitions);
+        long held = committed.latest(partitions).entrySet().stream()
+                .filter(each -> each.getValue() < highWatermarks.getOrDefault(each.getKey(), 0L)).count();
+        if (held > 0)
+            err().println("An open transaction hides the last records of " + ConsoleText.count(held, "partition")
+                    + "; --isolation read_uncommitted shows them");
     }
 
     private RecordPrinter printer(@Nullable RegistryClient registry) {

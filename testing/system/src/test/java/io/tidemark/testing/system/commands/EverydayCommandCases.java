@@ -74,6 +74,7 @@ public abstract class EverydayCommandCases {
             assertThat(output("transactions list --open-for 1h --json")).isEmpty();
             assertThat(output("transactions describe till --json")).contains("\"topic\":\"payments\"");
             assertThat(run("search payments --key k").err()).contains("before an open transaction");
+            assertThat(run("consume payments --until-end").err()).contains("An open transaction hides");
             output("transactions abort till --yes");
             assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
         }
@@ -81,6 +82,8 @@ public abstract class EverydayCommandCases {
         InProcessCommand.await(cluster,
                 ended -> ended.err().contains("Found 0 records. Covered all 2 offsets"), "search", "payments",
                 "--key", "k");
+        assertThat(output("consume payments --until-end")).isEmpty();
+        assertThat(output("consume payments --until-end --isolation read_uncommitted")).isEqualTo("v\n");
         assertThat(output("search payments --key k --isolation read_uncommitted")).isEqualTo("0\t0\tk\tv\n");
     }
 

@@ -3,7 +3,9 @@ package io.tidemark.broker.coordinator;
 import com.google.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
@@ -116,6 +118,20 @@ public final class FieldReader {
                 skip(size);
         }
         return value;
+    }
+
+    /** Reads tagged fields, and returns those that have the size of an int32 by their tags. */
+    public Map<Integer, Integer> taggedInt32s() {
+        Map<Integer, Integer> values = new HashMap<>();
+        for (int left = varint(); left > 0; left--) {
+            int tag = varint();
+            int size = varint();
+            if (size == Integer.BYTES)
+                values.put(tag, int32());
+            else
+                skip(size);
+        }
+        return values;
     }
 
     public <T> List<T> compactArray(Supplier<T> element) {

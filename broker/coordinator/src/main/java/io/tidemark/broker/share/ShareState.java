@@ -9,11 +9,18 @@ import java.util.List;
  *     one are refused
  * @param startOffset the first record that may still be delivered; {@link #UNDECIDED} until the group has begun to read
  * @param batches the states from that offset on, in order; offsets in none of them were never delivered
+ * @param writerEpoch the leader epoch of the last write, so the offsets are those of that leader's log;
+ *     {@link #NO_WRITER} if none has written since the initialization, or if that is unknown
  */
-public record ShareState(int stateEpoch, long startOffset, List<StateBatch> batches) {
+public record ShareState(int stateEpoch, long startOffset, List<StateBatch> batches, int writerEpoch) {
     public static final long UNDECIDED = -1;
+    public static final int NO_WRITER = -1;
 
     public ShareState {
         batches = List.copyOf(batches);
+    }
+
+    public ShareState(int stateEpoch, long startOffset, List<StateBatch> batches) {
+        this(stateEpoch, startOffset, batches, NO_WRITER);
     }
 }

@@ -91,7 +91,7 @@ public final class MemoryShareStates implements ShareStateStore {
                     new Stored(
                             new ShareState(update.stateEpoch(),
                                     update.startOffsetAfter(before.state().startOffset()),
-                                    new ArrayList<>(batches.values())),
+                                    new ArrayList<>(batches.values()), update.leaderEpoch()),
                             update.leaderEpoch(),
                             update.deliveryCompleteCount()));
             return Errors.NONE;

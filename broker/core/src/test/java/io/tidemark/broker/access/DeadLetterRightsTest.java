@@ -38,7 +38,8 @@ class DeadLetterRightsTest {
     private AccessControl control = control(false);
 
     private AccessControl control(boolean allowsWithoutAcl) {
-        return new AccessControl(StandardAuthorizer.of(new AccessSettings(Set.of(), allowsWithoutAcl), image.access()),
+        return new AccessControl(
+                StandardAuthorizer.of(new AccessSettings(Set.of(), allowsWithoutAcl), image.access()),
                 () -> image, new AuditLog(SystemClock.INSTANCE));
     }
 
@@ -64,7 +65,8 @@ class DeadLetterRightsTest {
     private boolean may(AclOperation operation, String topic) {
         KafkaPrincipal ann = AccessSettings.principal(ANN);
         InetAddress host = InetAddress.getLoopbackAddress();
-        boolean isAllowed = control.isAllowed(ann, host, new AccessRight(operation, ResourceType.TOPIC, topic));
+        boolean isAllowed = control.isAllowed(ann, host,
+                new AccessRight(operation, ResourceType.TOPIC, topic));
         assertThat(control.acls().orElseThrow().allowed(ann, host, 1 << operation.code(), ResourceType.TOPIC,
                 topic) != 0).isEqualTo(isAllowed);
         return isAllowed;
@@ -111,7 +113,8 @@ class DeadLetterRightsTest {
 
     @Test
     void aBrokerWritesLettersWithoutAnAclOnThem() {
-        add(Acls.allow(ANN, CLUSTER_ACTION, Resource.CLUSTER_NAME).setResourceType(ResourceType.CLUSTER.code()));
+        add(Acls.allow(ANN, CLUSTER_ACTION, Resource.CLUSTER_NAME)
+                .setResourceType(ResourceType.CLUSTER.code()));
         assertThat(may(WRITE, LETTERS)).isTrue();
         assertThat(may(READ, LETTERS)).isFalse();
         assertThat(may(WRITE, "payroll")).isFalse();

@@ -14,7 +14,8 @@ class AutomaticLetterTopicTest {
     /** Stored letters are found by this name, so it must never change. */
     @Test
     void theNameHasTheSourceAndTheGroup() {
-        assertThat(AutomaticLetterTopic.of("orders", "billing").name()).isEqualTo("dlq.orders.billing--0c95c7ec");
+        assertThat(AutomaticLetterTopic.of("orders", "billing").name())
+                .isEqualTo("dlq.orders.billing--0c95c7ec");
     }
 
     @ParameterizedTest
@@ -27,7 +28,8 @@ class AutomaticLetterTopicTest {
             for (String group : List.of("", "a.b", "a/b", "a_b", "\u00e4 \ud83d\ude00", "g".repeat(999) + 1,
                     "g".repeat(999) + 2)) {
                 String name = AutomaticLetterTopic.of(source, group).name();
-                assertThat(Topic.isValid(name) && names.add(Topic.unifyCollisionChars(name))).as(name).isTrue();
+                assertThat(Topic.isValid(name) && names.add(Topic.unifyCollisionChars(name))).as(name)
+                        .isTrue();
                 assertThat(AutomaticLetterTopic.parse(name).orElseThrow().source(sources)).contains(source);
             }
         }

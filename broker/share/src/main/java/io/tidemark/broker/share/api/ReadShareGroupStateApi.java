@@ -3,6 +3,7 @@ package io.tidemark.broker.share.api;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.ShareStateStore.ReadResult;
+import io.tidemark.broker.share.state.EpochField;
 import io.tidemark.broker.share.state.RetryTime;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.broker.share.state.StateRequest;
@@ -67,7 +68,8 @@ final class ReadShareGroupStateApi
                         .setErrorMessage("The response is too large to include it.");
             case ReadResult.Found(ShareState state) -> {
                 batches.addAndGet(state.batches().size());
-                result.setStateEpoch(state.stateEpoch()).setStartOffset(state.startOffset())
+                EpochField.WRITER.add(state.writerEpoch(), result).setStateEpoch(state.stateEpoch())
+                        .setStartOffset(state.startOffset())
                         .setStateBatches(state.batches().stream()
                                 .map(each -> RetryTime.add(each.retryAtMs(),
                                         new StateBatch().setFirstOffset(each.firstOffset())

@@ -95,13 +95,15 @@ record ShareGroupStatuses(SharePartitions partitions, DeadLetterWriter deadLette
             group.setPartitionCount(group.getPartitionCount() + 1);
             if (left-- > 0)
                 group.addPartitions(
-                        toStatus(named, summary).setDeadLetterObstacle(deadLetters.obstacle(each).orElse("")));
+                        toStatus(named, summary)
+                                .setDeadLetterObstacle(deadLetters.obstacle(each).orElse("")));
         }
         return ShareGroupsPart.newBuilder()
                 .addAllShareGroups(byGroup.values().stream().map(ShareGroupStatus.Builder::build).toList());
     }
 
-    private static SharePartitionStatus.Builder toStatus(TopicIdPartition partition, InFlightSummary summary) {
+    private static SharePartitionStatus.Builder toStatus(TopicIdPartition partition,
+            InFlightSummary summary) {
         SharePartitionStatus.Builder status = SharePartitionStatus.newBuilder().setTopic(partition.topic())
                 .setPartition(partition.partition()).setStartOffset(summary.startOffset())
                 .setEndOffset(summary.endOffset()).setAcquired(summary.count(Phase.ACQUIRED))

@@ -61,8 +61,9 @@ final class DeadLetterTopics {
 
     private Destination automatic(GivenUp records, ClusterImage image) {
         if (hasAuthorizer() && !KnownFeatures.isSupportedByNodes(image, KnownFeatures.DEAD_LETTER_RIGHTS, 1))
-            return new Destination.Unusable("Nodes of an earlier release would show the letters to users who may not"
-                    + " read their source. Upgrade all nodes, and unregister those that are gone.");
+            return new Destination.Unusable(
+                    "Nodes of an earlier release would show the letters to users who may not"
+                            + " read their source. Upgrade all nodes, and unregister those that are gone.");
         TopicImage source = sourceOf(records, image);
         String name = AutomaticLetterTopic.of(source.name(), records.partition().groupId()).name();
         TopicImage topic = image.topics().topic(name);
@@ -70,7 +71,8 @@ final class DeadLetterTopics {
             return in(topic, records);
         // A letter may become the only copy of its record, so it gets as many replicas.
         PartitionImage partition = source.partitions().get(records.partition().partition());
-        return missing(name, 1, (short) (partition.replicas().size() - partition.addingReplicas().size()), source);
+        return missing(name, 1, (short) (partition.replicas().size() - partition.addingReplicas().size()),
+                source);
     }
 
     private boolean hasAuthorizer() {
@@ -104,7 +106,8 @@ final class DeadLetterTopics {
                 + HEADERS_BYTES;
         Map<String, String> configs = new HashMap<>(AutomaticLetterTopic.CONFIGS);
         configs.put(TopicKeys.MAX_MESSAGE_BYTES.name(), Integer
-                .toString(Math.clamp(largestLetter, AutomaticLetterTopic.MAX_MESSAGE_BYTES, Integer.MAX_VALUE)));
+                .toString(Math.clamp(largestLetter, AutomaticLetterTopic.MAX_MESSAGE_BYTES,
+                        Integer.MAX_VALUE)));
         return new Destination.Missing(TopicCreator.topic(name, partitions, replicas, configs));
     }
 

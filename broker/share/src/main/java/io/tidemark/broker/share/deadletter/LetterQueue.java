@@ -102,7 +102,8 @@ final class LetterQueue {
             }
             batch.begin(next, found.maxBytes());
             if (found.isCopying()) {
-                reserve(Math.min(LetterBatch.FULL_BYTES + (long) found.maxBytes(), CopyBudget.MAX_SHARE_BYTES),
+                reserve(Math.min(LetterBatch.FULL_BYTES + (long) found.maxBytes(),
+                        CopyBudget.MAX_SHARE_BYTES),
                         () -> copy(batch, found.maxBytes()));
                 return;
             }
@@ -149,8 +150,9 @@ final class LetterQueue {
             case SourceRecords.Result.TooLarge _ -> {
                 PendingLetters tooLarge = batch.removeEmptyPart();
                 if (tooLarge != null)
-                    hold.accept(tooLarge, "The record at offset %d is too large for %s. Raise max.message.bytes of that topic."
-                            .formatted(tooLarge.nextOffset(), partition.topic()));
+                    hold.accept(tooLarge,
+                            "The record at offset %d is too large for %s. Raise max.message.bytes of that topic."
+                                    .formatted(tooLarge.nextOffset(), partition.topic()));
                 fill(batch);
             }
             case SourceRecords.Result.Unavailable _ -> {

@@ -73,10 +73,10 @@ final class PendingLetters {
     /** A record that is a letter itself loses its headers about that, since those of the new letter must be unique. */
     SimpleRecord letter(long offset, long timestampMs, RecordContent content) {
         Stream<Header> added = Stream.of(header(TOPIC, topic),
-            header(PARTITION, Integer.toString(records.partition().partition())),
-            header(OFFSET, Long.toString(offset)), header(GROUP, groupId()),
-            header(DELIVERY_COUNT, Integer.toString(records.deliveryCount())),
-            header(MESSAGE, records.isRejected() ? REJECTED : DELIVERED_TOO_OFTEN));
+                header(PARTITION, Integer.toString(records.partition().partition())),
+                header(OFFSET, Long.toString(offset)), header(GROUP, groupId()),
+                header(DELIVERY_COUNT, Integer.toString(records.deliveryCount())),
+                header(MESSAGE, records.isRejected() ? REJECTED : DELIVERED_TOO_OFTEN));
         Stream<Header> copied = content.headers().stream().filter(each -> !each.key().startsWith(PREFIX));
         return new SimpleRecord(timestampMs, content.key(), content.value(),
                 Stream.concat(copied, added).toArray(Header[]::new));

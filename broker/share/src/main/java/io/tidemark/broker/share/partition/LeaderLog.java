@@ -15,6 +15,7 @@ import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.PendingFetch;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
@@ -93,6 +94,13 @@ final class LeaderLog implements SourceLog, PendingFetch {
     public long startOffset() {
         LeaderTiering tiering = partition.tiering();
         return tiering == null ? 0 : Math.max(0, tiering.logStartOffset());
+    }
+
+    /** For an epoch that has ended before the local log begins, this is the start of that log, which is never too early. */
+    @Override
+    public OptionalLong endOfEpoch(int earlierEpoch) {
+        long endOffset = partition.log().endOffsetForEpoch(earlierEpoch).endOffset();
+        return endOffset < 0 ? OptionalLong.empty() : OptionalLong.of(endOffset);
     }
 
     // ---- reading

@@ -105,11 +105,30 @@ final class SharePartition {
             changed();
             onLogChanged();
         }));
+        resetDiverged(records, found.writerEpoch());
         if (!found.batches().isEmpty())
             resetBeyondLogEnd(records);
         writer.writeDeadLetters(records.archiving());
         settle(records, writer, rules());
         wake();
+    }
+
+    /**
+     * After an unclean election, new records may have got the lost offsets before the group fetches again. The end of the
+     * log does not show that, but the end of the epoch in which the state was written does.
+     */
+    private void resetDiverged(InFlightRecords records, int writerEpoch) {
+        if (writerEpoch == ShareState.NO_WRITER || writerEpoch >= log.leaderEpoch()
+                || log.check() != Errors.NONE)
+            return;
+        log.endOfEpoch(writerEpoch).ifPresent(endOffset -> {
+            if (endOffset >= records.endOffset())
+                return;
+            LOG.warn(
+                    "Delivering {} from offset {} on as new records: the log has lost the rest of leader epoch {}",
+                    id, endOffset, writerEpoch);
+            records.lostFrom(endOffset);
+        });
     }
 
     /** If the log has lost its end, what is stored for these offsets must not count for the records that get them. */

@@ -4,6 +4,7 @@ import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.request.FoundOffset;
 import io.tidemark.replication.request.OffsetQuery;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -46,6 +47,9 @@ interface SourceLog {
 
     /** The first offset of the log. */
     long startOffset();
+
+    /** Returns the offset from which on this log may differ from that of an earlier leader; empty if it is unknown. */
+    OptionalLong endOfEpoch(int leaderEpoch);
 
     /**
      * Reads from an offset on.

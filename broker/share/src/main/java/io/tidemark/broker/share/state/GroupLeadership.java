@@ -4,10 +4,8 @@ import io.tidemark.broker.coordinator.CoordinatorRuntime;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
-import java.nio.ByteBuffer;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Message;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +16,7 @@ public final class GroupLeadership {
     /** The epoch of a coordinator that does not send it. */
     public static final int UNKNOWN = -1;
 
-    /** The number of the tagged field, far from those that Kafka may use. */
-    private static final int TAG = 10_001;
+    private static final EpochField FIELD = new EpochField(10_001);
 
     private GroupLeadership() {}
 
@@ -43,18 +40,11 @@ public final class GroupLeadership {
 
     /** Adds an epoch to the part of a request for one partition. */
     public static <M extends Message> M add(int epoch, M part) {
-        if (epoch != UNKNOWN)
-            part.unknownTaggedFields()
-                    .add(new RawTaggedField(TAG, ByteBuffer.allocate(Integer.BYTES).putInt(epoch).array()));
-        return part;
+        return FIELD.add(epoch, part);
     }
 
     /** Returns the epoch in the part of a request for one partition. */
     public static int read(Message part) {
-        for (RawTaggedField each : part.unknownTaggedFields()) {
-            if (each.tag() == TAG && each.size() == Integer.BYTES)
-                return ByteBuffer.wrap(each.data()).getInt();
-        }
-        return UNKNOWN;
+        return FIELD.read(part);
     }
 }

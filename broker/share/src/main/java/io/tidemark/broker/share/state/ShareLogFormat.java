@@ -5,10 +5,12 @@ import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.coordinator.LogFormat;
 import io.tidemark.broker.share.DeliveryState;
 import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  *   key       type (int16): 0 = snapshot, 1 = update   group id   topic id (uuid)   partition (int32)
  *
  *   snapshot  version (int16) 0   snapshot epoch, state epoch, leader epoch (int32)   start offset (int64)
- *             creation, writing in ms (int64)   [batch]   tagged fields: 0 = delivery complete count (int32)
+ *             creation, writing in ms (int64)   [batch]   tagged fields: 0 = delivery complete count (int32),
+ *             10004 = leader epoch of the last write (int32), which Kafka lacks
  *   update    version (int16) 0   snapshot epoch, leader epoch (int32)   start offset (int64), -1 if unchanged
- *             [batch]   tagged fields as above
+ *             [batch]   tagged fields: 0 as above
  *   batch     first, last offset (int64)   state (int8)   delivery count (int16)
  *             tagged fields: 10003 = end of the pause in ms (int64), which Kafka lacks
  * </pre>
@@ -68,7 +71,7 @@ final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
                 .int32(state.stateEpoch()).int32(state.leaderEpoch()).int64(state.startOffset())
                 .int64(state.createdMs()).int64(state.writtenMs());
         writeBatches(fields, state.batches());
-        writeCount(fields, state.deliveryCompleteCount());
+        writeTagged(fields, state.deliveryCompleteCount(), state.writerEpoch());
         return fields.written();
     }
 
@@ -76,7 +79,7 @@ final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
         FieldWriter fields = new FieldWriter().int16(VERSION).int32(snapshotEpoch).int32(change.leaderEpoch())
                 .int64(change.startOffset());
         writeBatches(fields, change.batches());
-        writeCount(fields, change.deliveryCompleteCount());
+        writeTagged(fields, change.deliveryCompleteCount(), ShareState.NO_WRITER);
         return fields.written();
     }
 
@@ -92,11 +95,14 @@ final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
         }
     }
 
-    private static void writeCount(FieldWriter fields, int count) {
-        if (count == ShareSnapshot.UNKNOWN_COUNT)
-            fields.varint(0);
-        else
-            fields.varint(1).varint(COUNT_TAG).varint(Integer.BYTES).int32(count);
+    private static void writeTagged(FieldWriter fields, int count, int writerEpoch) {
+        boolean hasCount = count != ShareSnapshot.UNKNOWN_COUNT;
+        boolean hasWriter = writerEpoch != ShareState.NO_WRITER;
+        fields.varint((hasCount ? 1 : 0) + (hasWriter ? 1 : 0));
+        if (hasCount)
+            fields.varint(COUNT_TAG).varint(Integer.BYTES).int32(count);
+        if (hasWriter)
+            fields.varint(EpochField.WRITER.tag()).varint(Integer.BYTES).int32(writerEpoch);
     }
 
     // ---- reading
@@ -126,7 +132,10 @@ final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
         long createdMs = fields.int64();
         long writtenMs = fields.int64();
         List<StateBatch> batches = batches(fields);
-        return new ShareSnapshot(snapshotEpoch, stateEpoch, leaderEpoch, startOffset, count(fields),
+        Map<Integer, Integer> tagged = fields.taggedInt32s();
+        return new ShareSnapshot(snapshotEpoch, stateEpoch, leaderEpoch,
+                tagged.getOrDefault(EpochField.WRITER.tag(), ShareState.NO_WRITER), startOffset,
+                tagged.getOrDefault(COUNT_TAG, ShareSnapshot.UNKNOWN_COUNT),
                 createdMs,
                 writtenMs, batches);
     }
@@ -146,7 +155,7 @@ final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
                 fields.tagged(RetryTime.TAG, fields::int64, StateBatch.NO_PAUSE)));
     }
 
-    /** Reads the tagged fields of a value. */
+    /** Reads the tagged fields of an update. */
     private static int count(FieldReader fields) {
         return fields.tagged(COUNT_TAG, fields::int32, ShareSnapshot.UNKNOWN_COUNT);
     }

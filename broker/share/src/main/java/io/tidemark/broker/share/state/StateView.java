@@ -1,6 +1,7 @@
 package io.tidemark.broker.share.state;
 
 import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.StateUpdate;
 import java.util.List;
 import java.util.Objects;
@@ -110,7 +111,7 @@ final class StateView {
         ShareSnapshot before = newest();
         return new StateDecision<>(result, new ShareRecord.Snapshot(partition,
                 new ShareSnapshot(before == null ? 0 : before.snapshotEpoch() + 1, stateEpoch,
-                        before == null ? 0 : before.leaderEpoch(), startOffset,
+                        before == null ? 0 : before.leaderEpoch(), ShareState.NO_WRITER, startOffset,
                         startOffset == UNDECIDED ? ShareSnapshot.UNKNOWN_COUNT : 0, nowMs, nowMs,
                         List.of())));
     }

@@ -7,6 +7,7 @@ import io.tidemark.broker.share.ShareStateStore.ReadResult;
 import io.tidemark.broker.share.ShareStateStore.SummaryResult;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
+import io.tidemark.broker.share.state.EpochField;
 import io.tidemark.broker.share.state.GroupLeadership;
 import io.tidemark.broker.share.state.RetryTime;
 import io.tidemark.broker.share.state.StartRewind;
@@ -198,7 +199,8 @@ final class StateMessages<T> {
                         .map(each -> new StateBatch(each.firstOffset(), each.lastOffset(),
                                 DeliveryState.of(each.deliveryState()), each.deliveryCount(),
                                 RetryTime.read(each)))
-                        .toList()));
+                        .toList(),
+                EpochField.WRITER.read(result)));
     }
 
     private static SummaryResult result(ReadShareGroupStateSummaryResponseData.PartitionResult result) {

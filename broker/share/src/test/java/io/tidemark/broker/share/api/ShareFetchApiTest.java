@@ -32,7 +32,8 @@ import org.junit.jupiter.api.Test;
 class ShareFetchApiTest extends ShareFetchFixture {
     @Test
     void aResetByAnEndlessDurationStartsAtTheFirstRecord() throws Exception {
-        broker.setOnGroup("group", "share.auto.offset.reset", "by_duration:" + ChronoUnit.FOREVER.getDuration());
+        broker.setOnGroup("group", "share.auto.offset.reset",
+                "by_duration:" + ChronoUnit.FOREVER.getDuration());
         produce(1);
         assertThat(acquired(fetch(request("one", 0)))).containsExactly("0-1 x 1");
     }

@@ -3,6 +3,7 @@ package io.tidemark.broker.share.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.broker.share.state.EpochField;
 import io.tidemark.broker.share.state.RequestOrder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -141,7 +142,8 @@ class ShareStateApisTest {
         assertThat(initialize(topic, 0, 3, 10)).isEqualTo(Errors.NONE);
         assertThat(read(0, 5)).isEqualTo(new PartitionResult().setStateEpoch(3).setStartOffset(10));
         assertThat(write(3, 5, 11, batch(10, 12, 2, 1), batch(13, 13, 0, 2))).isEqualTo(Errors.NONE);
-        assertThat(read(0, 6)).isEqualTo(new PartitionResult().setStateEpoch(3).setStartOffset(11)
+        assertThat(read(0, 6)).isEqualTo(EpochField.WRITER.add(5, new PartitionResult()).setStateEpoch(3)
+                .setStartOffset(11)
                 .setStateBatches(List.of(
                         new ReadShareGroupStateResponseData.StateBatch().setFirstOffset(11).setLastOffset(12)
                                 .setDeliveryState((byte) 2).setDeliveryCount((short) 1),

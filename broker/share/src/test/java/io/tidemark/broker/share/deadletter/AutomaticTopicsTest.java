@@ -35,7 +35,8 @@ class AutomaticTopicsTest {
         fixture.passMs(100);
         CreatableTopic topic = requested(fixture);
         fixture.topic(topic.name(), topic.numPartitions(),
-                topic.configs().stream().collect(Collectors.toMap(each -> each.name(), each -> each.value())), SELF);
+                topic.configs().stream().collect(Collectors.toMap(each -> each.name(), each -> each.value())),
+                SELF);
         fixture.passMs(1_000);
         return fixture.batches(TOPIC, 0).stream().flatMap(DeadLetterFixture::records).toList();
     }
@@ -48,7 +49,8 @@ class AutomaticTopicsTest {
     void aRecordGoesWholeToATopicThatKeepsIt() {
         DeadLetterFixture fixture = new DeadLetterFixture();
         fixture.append(2, Compression.zstd().build(), new SimpleRecord(1, new byte[] {'k'}, new byte[] {'v'},
-                new Header[] {header("trace", "7"), header("__dlq.errors.offset", "99"), header("trace", "8")}));
+                new Header[] {header("trace", "7"), header("__dlq.errors.offset", "99"),
+                    header("trace", "8")}));
         fixture.reject(2, 0, 0);
         assertThat(create(fixture)).singleElement().satisfies(letter -> {
             assertThat(DeadLetterFixture.summary(letter)).isEqualTo("0 k=v");

@@ -134,7 +134,8 @@ final class DeadLetterFixture {
 
     /** @param authorizer the class of the broker's authorizer; empty for none */
     DeadLetterFixture(Map<String, String> sourceConfig, String authorizer) {
-        NodeConfig config = NodeConfigs.of("authorizer.class.name=" + authorizer, "process.roles=broker", "node.id=1",
+        NodeConfig config = NodeConfigs.of("authorizer.class.name=" + authorizer, "process.roles=broker",
+                "node.id=1",
                 "listeners=PLAINTEXT://broker1:9092", "controller.quorum.voters=9@controller:9093",
                 "controller.listener.names=CONTROLLER", "remote.log.storage.system.enable=true",
                 "remote.log.storage.url=file:///remote");
@@ -161,7 +162,8 @@ final class DeadLetterFixture {
     /** Returns the registration of a broker with all features of this release. */
     static MetadataRecord upgraded(int brokerId, long epoch) {
         return Events.record()
-                .setBrokerRegistered(Events.registration(brokerId, epoch).addAllFeatures(KnownFeatures.OF_BROKERS))
+                .setBrokerRegistered(
+                        Events.registration(brokerId, epoch).addAllFeatures(KnownFeatures.OF_BROKERS))
                 .build();
     }
 

@@ -98,7 +98,8 @@ class RecordCopierTest {
         Header[] headers = new Header[20_000];
         Arrays.fill(headers, new RecordHeader("", new byte[0]));
         ByteBuffer batch = MemoryRecords
-                .withRecords(Compression.NONE, new SimpleRecord(1, new byte[0], new byte[0], headers)).buffer();
+                .withRecords(Compression.NONE, new SimpleRecord(1, new byte[0], new byte[0], headers))
+                .buffer();
         assertThat(run(new RecordCopier.Wanted(0, 0, ANY_SIZE, ANY_SIZE), batch).isFirstTooLarge()).isTrue();
     }
 

@@ -35,6 +35,17 @@ class LeaderLogTest {
     }
 
     @Test
+    void anEarlierEpochEndsWhereThisLeaderHasBegun() {
+        lead(5);
+        it.produce(1);
+        long electedAt = it.log.logEndOffset();
+        LeaderLog log = lead(7);
+        it.produce(1);
+        assertThat(it.log.logEndOffset()).isGreaterThan(electedAt);
+        assertThat(it.call(() -> log.endOfEpoch(5))).hasValue(electedAt);
+    }
+
+    @Test
     void aFencedReplicaHasToProveThatItLeads() {
         LeaderLog log = lead(5);
         it.followerFetches(2, 0, 5);

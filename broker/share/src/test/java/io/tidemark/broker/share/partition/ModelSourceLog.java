@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -106,6 +107,7 @@ final class ModelSourceLog {
         private final Set<Long> compacted = new HashSet<>();
         private final Map<Long, ByteBuffer> encoded = new HashMap<>();
         private Runnable listener = () -> {};
+        private long divergedOffset = Long.MAX_VALUE;
         private boolean isCold;
         private boolean isCutOff;
         private boolean isIsolated;
@@ -119,6 +121,11 @@ final class ModelSourceLog {
         /** Cuts this leader off from the controllers, which will elect another one. */
         void cutOff() {
             isCutOff = true;
+        }
+
+        /** Makes this an unclean leader: earlier ones had other records from an offset on. */
+        void divergeAt(long offset) {
+            divergedOffset = offset;
         }
 
         /** Removes a record from this replica only. */
@@ -182,6 +189,11 @@ final class ModelSourceLog {
         @Override
         public long startOffset() {
             return startOffset;
+        }
+
+        @Override
+        public OptionalLong endOfEpoch(int earlierEpoch) {
+            return OptionalLong.of(Math.min(divergedOffset, endOffset));
         }
 
         @Override

@@ -22,6 +22,7 @@ final class ModelStateStore implements ShareStateStore {
     private final TreeMap<Long, StateBatch> byOffset = new TreeMap<>();
     private int stateEpoch = 1;
     private int leaderEpoch = -1;
+    private int writerEpoch = ShareState.NO_WRITER;
     private long startOffset = ShareState.UNDECIDED;
     private long freeAtMs;
     private boolean isQuiet;
@@ -68,7 +69,8 @@ final class ModelStateStore implements ShareStateStore {
             else {
                 leaderEpoch = epoch;
                 callback.accept(new ReadResult.Found(
-                        new ShareState(stateEpoch, startOffset, new ArrayList<>(byOffset.values()))));
+                        new ShareState(stateEpoch, startOffset, new ArrayList<>(byOffset.values()),
+                                writerEpoch)));
             }
         });
     }
@@ -90,6 +92,7 @@ final class ModelStateStore implements ShareStateStore {
             return Errors.FENCED_LEADER_EPOCH;
         if (update.stateEpoch() != stateEpoch)
             return Errors.FENCED_STATE_EPOCH;
+        writerEpoch = update.leaderEpoch();
         startOffset = update.startOffset();
         for (StateBatch each : update.batches()) {
             for (long offset = each.firstOffset(); offset <= each.lastOffset(); offset++)
@@ -107,6 +110,7 @@ final class ModelStateStore implements ShareStateStore {
     @Override
     public void initialize(SharePartitionId partition, int epoch, long offset, Consumer<Errors> callback) {
         stateEpoch = epoch;
+        writerEpoch = ShareState.NO_WRITER;
         startOffset = offset;
         byOffset.clear();
         callback.accept(Errors.NONE);

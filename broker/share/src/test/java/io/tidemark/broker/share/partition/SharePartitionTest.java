@@ -233,11 +233,35 @@ class SharePartitionTest implements ShareGroupRules {
     @Test
     void whatIsStoredOfOffsetsThatTheLogHasLostDoesNotCountForNewRecords() {
         store.write(ID,
-                new StateUpdate(1, 0, 0, 19, List.of(new StateBatch(1, 19, DeliveryState.ACKNOWLEDGED, 1))),
+                new StateUpdate(1, leader.leaderEpoch(), 0, 19,
+                        List.of(new StateBatch(1, 19, DeliveryState.ACKNOWLEDGED, 1))),
                 _ -> {});
         open(1, 10);
         log.append(0, 10, true);
         assertThat(take(ALL)).containsExactly(new AcquiredRange(0, 0, 1), new AcquiredRange(10, 19, 1));
+    }
+
+    /** The log of this leader was empty at its election, and has grown beyond the stored offsets since. */
+    @Test
+    void recordsThatReuseLostOffsetsBeforeTheNextFetchAreDelivered() {
+        leader.divergeAt(0);
+        store.write(ID, new StateUpdate(1, leader.leaderEpoch() - 1, 5, 1,
+                List.of(new StateBatch(6, 6, DeliveryState.ACKNOWLEDGED, 1),
+                        new StateBatch(7, 7, DeliveryState.ARCHIVING, 1))),
+                _ -> {});
+        open(1, 10);
+        assertThat(store.state(ID).startOffset()).isZero();
+        assertThat(take(ALL)).containsExactly(new AcquiredRange(0, 9, 1));
+        assertThat(letters).isEmpty();
+    }
+
+    @Test
+    void anOffsetThatAnOperatorHasSetBelongsToNoEarlierLeader() {
+        leader.divergeAt(0);
+        store.write(ID, new StateUpdate(1, leader.leaderEpoch() - 1, 2, 0, List.of()), _ -> {});
+        store.initialize(ID, 2, 5, _ -> {});
+        open(1, 10);
+        assertThat(take(ALL)).containsExactly(new AcquiredRange(5, 9, 1));
     }
 
     /** Otherwise the next leader would skip what is written until it reads the state. */

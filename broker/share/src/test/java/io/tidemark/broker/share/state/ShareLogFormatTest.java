@@ -21,12 +21,12 @@ class ShareLogFormatTest {
     private static final String PARTITION = "0004637265770000000000001234000000000000567800000003";
 
     private static final ShareRecord SNAPSHOT = new ShareRecord.Snapshot(ID,
-            new ShareSnapshot(4, 5, 6, 100, 7, 1_000, 2_000,
+            new ShareSnapshot(4, 5, 6, -1, 100, 7, 1_000, 2_000,
                     List.of(new StateBatch(100, 101, DeliveryState.AVAILABLE, 1),
                             new StateBatch(102, 108, DeliveryState.ACKNOWLEDGED, 2),
                             new StateBatch(110, 110, DeliveryState.ARCHIVING, 5))));
     private static final ShareRecord NEW = new ShareRecord.Snapshot(ID,
-            new ShareSnapshot(0, 1, 0, -1, -1, 1_000, 1_000, List.of()));
+            new ShareSnapshot(0, 1, 0, -1, -1, -1, 1_000, 1_000, List.of()));
     private static final ShareRecord UPDATE = new ShareRecord.Update(ID, 4,
             new StateUpdate(-1, 6, 103, 6, List.of(new StateBatch(110, 110, DeliveryState.ARCHIVED, 5))));
     private static final ShareRecord NO_CHANGE = new ShareRecord.Update(ID, 4,
@@ -81,6 +81,18 @@ class ShareLogFormatTest {
     }
 
     @Test
+    void theEpochOfTheLastWriteIsATaggedFieldThatEarlierReleasesSkip() {
+        ShareRecord snapshot = new ShareRecord.Snapshot(ID,
+                new ShareSnapshot(4, 5, 6, 3, 100, 7, 1, 2, List.of()));
+        assertThat(format.read(format.key(snapshot), value(snapshot))).isEqualTo(snapshot);
+
+        FieldReader earlier = new FieldReader(value(snapshot));
+        earlier.skip(Short.BYTES + 3 * Integer.BYTES + 3 * Long.BYTES);
+        assertThat(earlier.compactCount()).isZero();
+        assertThat(earlier.tagged(0, earlier::int32, -1)).isEqualTo(7);
+    }
+
+    @Test
     void recordsThatAreCutShortAreDamaged() {
         for (ShareRecord record : BYTES_OF_KAFKA.keySet()) {
             ByteBuffer key = format.key(record);
@@ -114,7 +126,7 @@ class ShareLogFormatTest {
         for (int i = 0; i < batches.length; i++)
             batches[i] = new StateBatch(2L * i, 2L * i, DeliveryState.AVAILABLE, 1,
                     i < mostPauses ? 1 : StateBatch.NO_PAUSE);
-        ShareSnapshot largest = new ShareSnapshot(0, 0, 0, 0, 0, 0, 0, List.of(batches));
+        ShareSnapshot largest = new ShareSnapshot(0, 0, 0, 0, 0, 0, 0, 0, List.of(batches));
         int largestKey = Short.MAX_VALUE + 100;
         assertThat(value(new ShareRecord.Snapshot(ID, largest)).remaining() + largestKey)
                 .isLessThan(1_048_588);

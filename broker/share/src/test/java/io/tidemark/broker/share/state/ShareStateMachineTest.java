@@ -101,7 +101,8 @@ class ShareStateMachineTest {
 
     @Test
     void theSizeOfTheStatesFollowsTheirBatches() {
-        ShareSnapshot state = new ShareSnapshot(0, 1, 0, 0, 0, 0, 0, List.of(accepted(3, 4), accepted(7, 8)));
+        ShareSnapshot state = new ShareSnapshot(0, 1, 0, 0, 0, 0, 0, 0,
+                List.of(accepted(3, 4), accepted(7, 8)));
         ShareStates states = ShareStates.EMPTY.with(new ShareRecord.Snapshot(ID, state), 0);
 
         assertThat(states.bytes()).isEqualTo(StoredShare.bytes(ID, 2));
@@ -116,8 +117,9 @@ class ShareStateMachineTest {
                 .isEqualTo(new ReadResult.Failed(Errors.FENCED_LEADER_EPOCH));
         assertThat(serve(write(1, 5, 10, accepted(10, 11)))).isEqualTo(Errors.NONE);
         assertThat(serve(new StateRequest.Read(ID, 6)))
-                .isEqualTo(new ReadResult.Found(new ShareState(1, 10, List.of(accepted(10, 11)))));
+                .isEqualTo(new ReadResult.Found(new ShareState(1, 10, List.of(accepted(10, 11)), 5)));
         assertThat(serve(write(1, 5, 12))).isEqualTo(Errors.FENCED_LEADER_EPOCH);
+        assertThat(stored().writerEpoch()).as("a read is no write").isEqualTo(5);
     }
 
     @Test
@@ -153,7 +155,7 @@ class ShareStateMachineTest {
                 .isEqualTo(Errors.FENCED_STATE_EPOCH);
         assertThat(serve(new StateRequest.Initialize(ID, 1, 10, GroupLeadership.UNKNOWN)))
                 .isEqualTo(Errors.NONE);
-        assertThat(stored()).isEqualTo(new ShareState(1, 10, List.of(accepted(10, 11))));
+        assertThat(stored()).isEqualTo(new ShareState(1, 10, List.of(accepted(10, 11)), 5));
 
         assertThat(serve(new StateRequest.Initialize(ID, 2, 4, GroupLeadership.UNKNOWN)))
                 .isEqualTo(Errors.NONE);
@@ -183,7 +185,7 @@ class ShareStateMachineTest {
         serve(write(1, 5, 4));
         assertThat(stored().startOffset()).isEqualTo(10);
         serve(new StateRequest.Write(ID, new StateUpdate(1, 5, 4, 1, List.of(accepted(6, 6)), true)));
-        assertThat(stored()).isEqualTo(new ShareState(1, 4, List.of(accepted(6, 6))));
+        assertThat(stored()).isEqualTo(new ShareState(1, 4, List.of(accepted(6, 6)), 5));
         assertThat(Objects.requireNonNull(log.committed().of(ID)).updates()).isZero();
     }
 
@@ -204,7 +206,7 @@ class ShareStateMachineTest {
 
         log.commit();
         assertThat(written).containsExactly(Errors.NONE);
-        assertThat(read).containsExactly(new ReadResult.Found(new ShareState(1, 12, List.of())));
+        assertThat(read).containsExactly(new ReadResult.Found(new ShareState(1, 12, List.of(), 5)));
         assertThat(repeated).containsExactly(Errors.NONE);
     }
 

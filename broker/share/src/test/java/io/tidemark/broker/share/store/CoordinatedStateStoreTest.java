@@ -109,7 +109,7 @@ class CoordinatedStateStoreTest {
                 callback -> store.write(id, new StateUpdate(1, 3, 11, 2, List.of(batch)), callback)))
                 .isEqualTo(Errors.NONE);
         assertThat(this.<ReadResult>resultOf(callback -> store.read(id, 4, callback)))
-                .isEqualTo(new ReadResult.Found(new ShareState(1, 11, List.of(batch))));
+                .isEqualTo(new ReadResult.Found(new ShareState(1, 11, List.of(batch), 3)));
         assertThat(this.<SummaryResult>resultOf(callback -> store.summarize(id, callback)))
                 .isEqualTo(new SummaryResult.Summary(1, 4, 11, 2));
         assertThat(this.<Errors>resultOf(
@@ -131,7 +131,7 @@ class CoordinatedStateStoreTest {
             store.write(id, new StateUpdate(1, 3, 41, 0, List.of()), callback);
         })).isEqualTo(Errors.NONE);
         assertThat(this.<ReadResult>resultOf(callback -> store.read(id, 4, callback)))
-                .isEqualTo(new ReadResult.Found(new ShareState(1, 41, List.of())));
+                .isEqualTo(new ReadResult.Found(new ShareState(1, 41, List.of(), 3)));
     }
 
     @Test

@@ -24,7 +24,7 @@ public record LetterTopics(@Nullable String setting, List<String> automatic) {
         return read(cluster, group, ResourceSettings.read(cluster, ConfigResource.Type.GROUP, group));
     }
 
-    /** @param settings those of the group */
+    /** Looks them up for a group whose settings are known. */
     public static LetterTopics read(ClusterClient cluster, String group, ResourceSettings settings)
             throws CommandException {
         return among(cluster.await(cluster.admin().listTopics().names()), group, settings.get(SETTING));
@@ -34,7 +34,8 @@ public record LetterTopics(@Nullable String setting, List<String> automatic) {
     public static LetterTopics among(Collection<String> topics, String group, @Nullable String setting) {
         String groupPart = AutomaticLetterTopic.groupPartOf(group);
         return new LetterTopics(setting, topics.stream()
-                .filter(each -> each.endsWith("." + groupPart) && AutomaticLetterTopic.parse(each).isPresent())
+                .filter(each -> each.endsWith("." + groupPart)
+                        && AutomaticLetterTopic.parse(each).isPresent())
                 .sorted().toList());
     }
 

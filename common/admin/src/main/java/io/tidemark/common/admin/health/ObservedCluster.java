@@ -37,7 +37,8 @@ public record ObservedCluster(String clusterId, List<ObservedNode> nodes, Observ
 
     /** The same cluster with only some of its partitions. */
     public ObservedCluster with(List<ObservedPartition> some) {
-        return new ObservedCluster(clusterId, nodes, quorum, some, minInsyncReplicas, features, letters, unread);
+        return new ObservedCluster(clusterId, nodes, quorum, some, minInsyncReplicas, features, letters,
+                unread);
     }
 
     /** What the automatic balance is doing, as far as a broker has been told; empty while it is off. */

@@ -128,7 +128,8 @@ public final class ShareGroupDiagnosis {
     private void findUnwrittenLetters() {
         if (!group.givenUp().obstacle().isEmpty()) {
             add("deadLetterTopicUnusable", Severity.DEGRADED,
-                    "Group " + group.groupId() + " cannot write dead letters, so it holds the records that it gives up.",
+                    "Group " + group.groupId()
+                            + " cannot write dead letters, so it holds the records that it gives up.",
                     group.givenUp().obstacle(),
                     "Create the topic with errors.deadletterqueue.group.enable=true, or set that config.",
                     PartitionNames.NONE);
@@ -139,7 +140,8 @@ public final class ShareGroupDiagnosis {
             return;
         PartitionNames names = names(holding);
         add("deadLettersHeld", Severity.DEGRADED,
-                "Group " + group.groupId() + " cannot write the dead letters of " + names.counted("partition") + ".",
+                "Group " + group.groupId() + " cannot write the dead letters of " + names.counted("partition")
+                        + ".",
                 holding.getFirst().letterObstacle(),
                 "The records stay until they are written, and count towards share.partition.max.record.locks.",
                 names);

@@ -149,7 +149,8 @@ final class ClusterFixture {
                     fenced.contains(each.getKey()), result,
                     dead.containsKey(each.getKey()) ? List.of() : List.of(directories.get(each.getKey())));
         }).toList();
-        return new ObservedCluster("id", nodes, quorum, partitions, minInsyncReplicas, features, List.of(), List.of());
+        return new ObservedCluster("id", nodes, quorum, partitions, minInsyncReplicas, features, List.of(),
+                List.of());
     }
 
     List<HealthFinding> findings() {

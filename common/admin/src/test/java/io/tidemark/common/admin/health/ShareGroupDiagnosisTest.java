@@ -123,7 +123,9 @@ class ShareGroupDiagnosisTest {
         assertThat(diagnose(1, kept(7))).singleElement()
                 .matches(each -> each.severity() == Severity.NOTICE).matches(each -> each.text()
                         .startsWith("Up to 7 dead letters in dlq.billing have not been sent back."));
-        assertThat(diagnose(1, new GivenUpRecords(false, "Its dead-letter topic dlq.billing does not exist.", List.of()))).singleElement()
+        assertThat(diagnose(1,
+                new GivenUpRecords(false, "Its dead-letter topic dlq.billing does not exist.", List.of())))
+                .singleElement()
                 .matches(each -> each.severity() == Severity.DEGRADED)
                 .matches(each -> each.text().contains("Its dead-letter topic dlq.billing does not exist."));
     }
@@ -132,13 +134,16 @@ class ShareGroupDiagnosisTest {
     void theReasonOfALeaderForHoldingRecordsIsShown() {
         assertThat(diagnose(1, kept(0),
                 partition(true, SharePartitionStatus.newBuilder().setDeadLetterObstacle("It is too large."))))
-                .singleElement().matches(each -> each.severity() == Severity.DEGRADED).matches(each -> each.text()
-                        .startsWith("Group billing cannot write the dead letters of orders-3. It is too large."));
+                .singleElement().matches(each -> each.severity() == Severity.DEGRADED)
+                .matches(each -> each.text()
+                        .startsWith(
+                                "Group billing cannot write the dead letters of orders-3. It is too large."));
     }
 
     @Test
     void aGroupWithDeadLettersIsNotDoneWithAllRecords() {
-        assertThat(HealthyFacts.group(new ObservedShareGroup("billing", "Stable", 1, List.of(), null, null, kept(7))))
+        assertThat(HealthyFacts
+                .group(new ObservedShareGroup("billing", "Stable", 1, List.of(), null, null, kept(7))))
                 .contains("7 dead letters").doesNotContain("done with all");
     }
 
@@ -148,7 +153,8 @@ class ShareGroupDiagnosisTest {
 
         assertThat(List.of(diagnose(0, DROPPED, unknown).getFirst().text(),
                 HealthyFacts.group(
-                        new ObservedShareGroup("billing", "Stable", 1, List.of(unknown), null, null, DROPPED))))
+                        new ObservedShareGroup("billing", "Stable", 1, List.of(unknown), null, null,
+                                DROPPED))))
                 .allSatisfy(each -> assertThat(each).contains("lag in 1 partition is unknown")
                         .doesNotContain("read everything", "done with all"));
     }

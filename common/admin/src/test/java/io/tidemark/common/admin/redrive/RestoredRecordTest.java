@@ -54,7 +54,8 @@ class RestoredRecordTest {
         Map<String, String> headers = LetterFixture.headers(12, "poison");
         headers.put("trace", "7");
         DeadLetter letter = DeadLetter.parse(
-                LetterFixture.record(LetterFixture.LETTERS, 17, LetterFixture.LETTER_TIME_MS, null, null, headers));
+                LetterFixture.record(LetterFixture.LETTERS, 17, LetterFixture.LETTER_TIME_MS, null, null,
+                        headers));
         assertThat(RestoredRecord.of(letter, Optional.empty()).record().headers().toArray())
                 .extracting(Header::key).containsExactly("trace", RestoredRecord.FROM);
     }

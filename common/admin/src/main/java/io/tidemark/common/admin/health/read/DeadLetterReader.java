@@ -50,7 +50,8 @@ final class DeadLetterReader {
      * @param allRespond whether all brokers respond that are not fenced
      * @param unread receives a sentence for what could not be read
      */
-    List<ObservedLetters> readAll(List<ObservedPartition> partitions, boolean allRespond, List<String> unread) {
+    List<ObservedLetters> readAll(List<ObservedPartition> partitions, boolean allRespond,
+            List<String> unread) {
         Map<String, List<TopicPartition>> topics = partitions.stream()
                 .filter(each -> each.topic().startsWith(AutomaticLetterTopic.PREFIX))
                 .map(each -> new TopicPartition(each.topic(), each.partition()))
@@ -58,7 +59,8 @@ final class DeadLetterReader {
         if (topics.isEmpty())
             return List.of();
         // The requests would wait for their timeouts, and delay the status when it is needed most.
-        if (!allRespond || partitions.stream().anyMatch(each -> each.leader() == ObservedPartition.NO_LEADER)) {
+        if (!allRespond
+                || partitions.stream().anyMatch(each -> each.leader() == ObservedPartition.NO_LEADER)) {
             unread.add(UNKNOWN + "a broker or a partition is unavailable.");
             return List.of();
         }
@@ -76,9 +78,11 @@ final class DeadLetterReader {
         Set<String> withoutGroup = new HashSet<>(topics.keySet());
         withoutGroup.removeIf(each -> AutomaticLetterTopic.parse(each).isEmpty());
         int groups = 0;
-        for (Map.Entry<String, ResourceSettings> group : shareGroups(withoutGroup.size() < topics.size()).entrySet()) {
+        for (Map.Entry<String, ResourceSettings> group : shareGroups(withoutGroup.size() < topics.size())
+                .entrySet()) {
             List<String> ofGroup = LetterTopics
-                    .among(topics.keySet(), group.getKey(), group.getValue().get(LetterTopics.SETTING)).all().stream()
+                    .among(topics.keySet(), group.getKey(), group.getValue().get(LetterTopics.SETTING)).all()
+                    .stream()
                     .filter(topics::containsKey).toList();
             ofGroup.forEach(withoutGroup::remove);
             if (!ofGroup.isEmpty() && ++groups <= MAX_GROUPS)
@@ -100,14 +104,16 @@ final class DeadLetterReader {
     private Map<String, ResourceSettings> shareGroups(boolean withSettings) throws CommandException {
         Map<String, ResourceSettings> groups = new TreeMap<>();
         clusterClient.await(clusterClient.admin()
-                .listGroups(ListGroupsOptions.forShareGroups().timeoutMs(ClusterReader.RESPONSE_TIMEOUT_MS)).all())
+                .listGroups(ListGroupsOptions.forShareGroups().timeoutMs(ClusterReader.RESPONSE_TIMEOUT_MS))
+                .all())
                 .forEach(each -> groups.put(each.groupId(), new ResourceSettings(Map.of())));
         if (!withSettings)
             return groups;
         List<ConfigResource> resources = groups.keySet().stream().limit(TopicReader.MAX_CONFIGS)
                 .map(each -> new ConfigResource(ConfigResource.Type.GROUP, each)).toList();
         clusterClient.admin()
-                .describeConfigs(resources, new DescribeConfigsOptions().timeoutMs(ClusterReader.RESPONSE_TIMEOUT_MS))
+                .describeConfigs(resources,
+                        new DescribeConfigsOptions().timeoutMs(ClusterReader.RESPONSE_TIMEOUT_MS))
                 .values().forEach((group, config) -> ClusterReader.orNothing(config)
                         .ifPresent(found -> groups.put(group.name(), ResourceSettings.of(found))));
         return groups;
@@ -118,7 +124,8 @@ final class DeadLetterReader {
      *
      * @param groupId null to count all letters
      */
-    List<ObservedLetters> read(@Nullable String groupId, List<TopicPartition> partitions) throws CommandException {
+    List<ObservedLetters> read(@Nullable String groupId, List<TopicPartition> partitions)
+            throws CommandException {
         if (partitions.isEmpty())
             return List.of();
         Map<TopicPartition, Long> starts = log.available(partitions, OffsetSpec.earliest()).offsets();
@@ -126,7 +133,8 @@ final class DeadLetterReader {
         Map<String, Long> waiting = new TreeMap<>();
         partitions.forEach(each -> waiting.put(each.topic(), 0L));
         log.available(starts.keySet(), OffsetSpec.latest()).offsets().forEach((partition, end) -> {
-            long first = Math.max(Objects.requireNonNull(starts.get(partition)), handled.getOrDefault(partition, 0L));
+            long first = Math.max(Objects.requireNonNull(starts.get(partition)),
+                    handled.getOrDefault(partition, 0L));
             waiting.merge(partition.topic(), Math.max(0, end - first), Long::sum);
         });
         return waiting.entrySet().stream()

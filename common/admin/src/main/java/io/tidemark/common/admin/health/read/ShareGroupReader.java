@@ -68,7 +68,8 @@ public final class ShareGroupReader {
     }
 
     private GivenUpRecords givenUp(String groupId, LetterTopics topics) throws CommandException {
-        Map<String, TopicDescription> usable = new TreeMap<>(clusterClient.existingTopics(topics.all(), null));
+        Map<String, TopicDescription> usable = new TreeMap<>(
+                clusterClient.existingTopics(topics.all(), null));
         String obstacle = "";
         if (topics.named().isPresent()) {
             String named = topics.named().get();
@@ -76,7 +77,8 @@ public final class ShareGroupReader {
             if (!obstacle.isEmpty())
                 usable.remove(named);
         }
-        return new GivenUpRecords(topics.isDropping(), obstacle, new DeadLetterReader(clusterClient).read(groupId,
+        return new GivenUpRecords(topics.isDropping(), obstacle, new DeadLetterReader(clusterClient).read(
+                groupId,
                 usable.values().stream().flatMap(each -> TopicPartitions.of(each).stream()).toList()));
     }
 

@@ -125,14 +125,17 @@ class QueuesOverHttpTest {
     void byDefaultARejectedRecordIsKeptShownAndSentBack() throws Exception {
         node.createTopic("kept", 1, Map.of());
         node.write("kept", 0, "poison");
-        settle(ROOT, "kept", "reject", receive(ROOT, "kept", 1, PATIENT_MS).get().ok().findValue("receipt").asText())
+        settle(ROOT, "kept", "reject",
+                receive(ROOT, "kept", 1, PATIENT_MS).get().ok().findValue("receipt").asText())
                 .ok();
         String finding = "Up to 1 dead letter in " + AutomaticLetterTopic.of("kept", "kept").name();
         try (ClusterClient cluster = ClusterClient.connect(node.clientSettings())) {
-            Waits.until("the letter is written", () -> explain(cluster, Subject.Kind.GROUP, "kept").contains(finding));
+            Waits.until("the letter is written",
+                    () -> explain(cluster, Subject.Kind.GROUP, "kept").contains(finding));
             assertThat(explain(cluster, Subject.Kind.CLUSTER, "")).contains(finding, "groups redrive kept");
 
-            node.admin.deleteRecords(Map.of(new TopicPartition("kept", 0), RecordsToDelete.beforeOffset(1))).all()
+            node.admin.deleteRecords(Map.of(new TopicPartition("kept", 0), RecordsToDelete.beforeOffset(1)))
+                    .all()
                     .get();
             assertThat(BoundedRedrive.run(cluster, "kept", 10, true, SystemClock.INSTANCE).records()).isOne();
             assertThat(texts(receive(ROOT, "kept", 1, PATIENT_MS).get().ok())).containsExactly("poison");

@@ -143,8 +143,9 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
         long held = committed.latest(partitions).entrySet().stream()
                 .filter(each -> each.getValue() < highWatermarks.getOrDefault(each.getKey(), 0L)).count();
         if (held > 0)
-            err().println("An open transaction hides the last records of " + ConsoleText.count(held, "partition")
-                    + "; --isolation read_uncommitted shows them");
+            err().println(
+                    "An open transaction hides the last records of " + ConsoleText.count(held, "partition")
+                            + "; --isolation read_uncommitted shows them");
     }
 
     private RecordPrinter printer(@Nullable RegistryClient registry) {

@@ -107,8 +107,9 @@ public final class RedriveCommand extends ConnectingCommand {
             return List.of(lettersTopic);
         LetterTopics ofGroup = LetterTopics.read(clusterClient, group);
         if (ofGroup.isDropping() && ofGroup.all().isEmpty())
-            throw new CommandException("The group '" + group + "' has no dead letters: its " + LetterTopics.SETTING
-                    + " is empty; --dead-letter-topic names another topic");
+            throw new CommandException(
+                    "The group '" + group + "' has no dead letters: its " + LetterTopics.SETTING
+                            + " is empty; --dead-letter-topic names another topic");
         return ofGroup.all();
     }
 

@@ -102,7 +102,8 @@ class MirrorFailoverIT {
         page.run(Section.REVERSE);
         east.await(STATUS, "orders 0 diverged", "payments 0 copying 2", "_schemas 0 copying",
                 "returns 0 copying");
-        assertThat(east.run("consume orders --from 3 --until-end --isolation read_uncommitted")).startsWith("only\neast\n");
+        assertThat(east.run("consume orders --from 3 --until-end --isolation read_uncommitted"))
+                .startsWith("only\neast\n");
         assertThatThrownBy(() -> east.write("orders", "stray"))
                 .hasCauseInstanceOf(PolicyViolationException.class);
 

@@ -2,6 +2,7 @@ package io.tidemark.broker.access;
 
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.id.AutomaticLetterTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.AclAdded;
 import java.util.Collection;
@@ -31,9 +32,16 @@ public record TopicReaders(Set<Grantee> allowed, Set<Grantee> denied) {
     /** Returns whether the ACLs would let somebody read a topic's records under a new name who may not read the old one. */
     public static boolean areAddedByRenaming(String from, String to, ClusterImage image, NodeConfig config) {
         return AccessSettings.of(config).map(AccessSettings::allowsWithoutAcl)
-                .filter(isOpen -> !of(to, image.access().acls(), isOpen)
-                        .areAmong(of(from, image.access().acls(), isOpen)))
+                .filter(isOpen -> !of(to, image.access().acls(), isOpen).mayAllRead(from, image, isOpen))
                 .isPresent();
+    }
+
+    /** The readers of an automatic dead-letter topic also need the right on its source. */
+    private boolean mayAllRead(String topic, ClusterImage image, boolean allowsWithoutAcl) {
+        return areAmong(of(topic, image.access().acls(), allowsWithoutAcl))
+                && AutomaticLetterTopic.parse(topic).map(letters -> letters.source(image.topics().names())
+                        .filter(source -> mayAllRead(source, image, allowsWithoutAcl)).isPresent())
+                        .orElse(true);
     }
 
     static TopicReaders of(String topic, Collection<AclAdded> acls, boolean allowsWithoutAcl) {

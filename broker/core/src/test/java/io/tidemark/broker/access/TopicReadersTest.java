@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.access.StandardAuthorizer;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.NodeConfigs;
+import io.tidemark.common.id.AutomaticLetterTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.AclAdded;
+import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.sim.SeededRandomness;
@@ -42,6 +46,26 @@ class TopicReadersTest {
             }
         }
         assertThat(accepted).isBetween(1_000, 1_900);
+    }
+
+    @Test
+    void deadLettersUnderAnotherNameStayClosedToThoseWhoMayNotReadTheirSource() {
+        NodeConfig config = NodeConfigs
+                .of("authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        ClusterImage image = ClusterImage.EMPTY.replay(read(1, "*", AclPermissionType.ALLOW))
+                .replay(read(2, "payroll", AclPermissionType.DENY));
+
+        assertThat(TopicReaders.areAddedByRenaming(AutomaticLetterTopic.of("payroll", "g").name(), "copy",
+                image, config)).isTrue();
+        assertThat(TopicReaders.areAddedByRenaming(AutomaticLetterTopic.of("clicks", "g").name(), "copy",
+                image, config)).isFalse();
+    }
+
+    private static MetadataRecord read(int number, String topic, AclPermissionType permission) {
+        return Events.record().setAclAdded(AclAdded.newBuilder().setId(UuidValues.of(new Uuid(1, number)))
+                .setResourceType(ResourceType.TOPIC.code()).setResourceName(topic)
+                .setPatternType(PatternType.LITERAL.code()).setPrincipal("User:ann").setHost("*")
+                .setOperation(AclOperation.READ.code()).setPermissionType(permission.code())).build();
     }
 
     private static AclAdded.Builder acl(Randomness random, int number) {

@@ -46,7 +46,8 @@ public record WriterFiles(Disk disk, List<Path> directories) {
 
     /** Returns a text that changes with each boot of the machine, and each mount of a directory. */
     String mounts() {
-        return directories.stream().map(disk::mountId).collect(Collectors.joining(" ", disk.bootId() + " ", ""));
+        return directories.stream().map(disk::mountId)
+                .collect(Collectors.joining(" ", disk.bootId() + " ", ""));
     }
 
     /** Fails if no directory has stored the state. */

@@ -189,7 +189,8 @@ class MissingEvidenceTest {
     @Test
     void aManifestThatAListingHasHiddenIsNotLeftBehind() throws IOException {
         replica.claim(50);
-        RemotePartition objects = new RemotePartition(replica.faulty, replica.writer, replica.it.scheduler.clock(), TieredReplica.LOCATION,
+        RemotePartition objects = new RemotePartition(replica.faulty, replica.writer,
+                replica.it.scheduler.clock(), TieredReplica.LOCATION,
                 51);
         objects.load(RemotePartition.LocalLog.none(), found -> found);
         replica.faulty.shortenListings(1, FaultyStore::withoutNewestManifest);

@@ -242,7 +242,8 @@ final class TieredReplica {
 
     /** Begins a leader epoch in the store as another leader of this cluster does. */
     RemotePartition claim(int leaderEpoch) throws IOException {
-        RemotePartition objects = new RemotePartition(store, writer, it.scheduler.clock(), LOCATION, leaderEpoch);
+        RemotePartition objects = new RemotePartition(store, writer, it.scheduler.clock(), LOCATION,
+                leaderEpoch);
         objects.load(new RemotePartition.LocalLog(0, 0, new LeaderEpochs()), found -> found);
         return objects;
     }

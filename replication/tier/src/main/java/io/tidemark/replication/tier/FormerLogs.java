@@ -56,7 +56,8 @@ record FormerLogs(Set<String> objects, long untilMs) {
      * Returns the longest log that ends where a local log starts, among the former logs of a listing and its present one.
      * Blocks.
      */
-    static Optional<RemoteLog> longestBefore(long localStartOffset, PartitionFolder listing, RemoteLog present)
+    static Optional<RemoteLog> longestBefore(long localStartOffset, PartitionFolder listing,
+            RemoteLog present)
             throws IOException {
         List<RemoteLog> logs = new ArrayList<>();
         for (String each : listing.named(FORMER))

@@ -29,7 +29,8 @@ record Manifest(int format, String topic, String topicId, int partition, long lo
 
     /** A segment; the fields are those of {@link RemoteSegment}. */
     record Segment(long baseOffset, long endOffset, String name, int size, long maxTimestampMs,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) long arrivalMs, List<Epoch> leaderEpochs, boolean hasProducers) {
+            @JsonSetter(nulls = Nulls.AS_EMPTY) long arrivalMs, List<Epoch> leaderEpochs,
+            boolean hasProducers) {
         static Segment of(RemoteSegment from) {
             List<Epoch> epochs = from.leaderEpochs().stream()
                     .map(each -> new Epoch(each.leaderEpoch(), each.offset())).toList();

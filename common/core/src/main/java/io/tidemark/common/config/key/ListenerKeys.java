@@ -37,8 +37,9 @@ public final class ListenerKeys {
             .doc("The rack or availability zone of the node. Replicas of a partition are spread over"
                     + " racks, and consumers may read from their own.");
     public static final ConfigKey<List<String>> LISTENERS = TABLE.key("listeners", ValueType.LIST)
-            .derived("PLAINTEXT://:9092 for a broker, CONTROLLER://:9093 for a controller, both for both; the first"
-                    + " on 127.0.0.1 if no roles, controllers or advertised listeners are set either",
+            .derived(
+                    "PLAINTEXT://:9092 for a broker, CONTROLLER://:9093 for a controller, both for both; the first"
+                            + " on 127.0.0.1 if no roles, controllers or advertised listeners are set either",
                     ListenerKeys::listenersByRole)
             .changedFrom("PLAINTEXT://:9092",
                     "A controller needs a listener of its own, and the default roles include one. A file that says"

@@ -285,7 +285,8 @@ class BackupIT {
         assertThat(admin.listTopics().names().get()).doesNotContain("expired");
 
         InProcessCommand.run(cluster, "backup", "restore", "--topic", "orders", "--as", "expired", "--config",
-                "retention.ms=1", "--config", "retention.from.arrival.enable=false", "--allow-expiry", "--dry-run");
+                "retention.ms=1", "--config", "retention.from.arrival.enable=false", "--allow-expiry",
+                "--dry-run");
     }
 
     @Test

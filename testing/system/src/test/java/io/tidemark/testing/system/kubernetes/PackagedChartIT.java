@@ -22,7 +22,8 @@ class PackagedChartIT {
             HelmRelease release = new HelmRelease(testbed, "packaged");
             release.createNamespace();
 
-            output(release.helm("install", "tidemark", ReleaseFiles.file("*.tgz"), HelmRelease.OPEN, "--wait", "--timeout=8m",
+            output(release.helm("install", "tidemark", ReleaseFiles.file("*.tgz"), HelmRelease.OPEN, "--wait",
+                    "--timeout=8m",
                     "--set",
                     "pods.onePerMachine=false,brokers.resources.requests.cpu=250m"));
 

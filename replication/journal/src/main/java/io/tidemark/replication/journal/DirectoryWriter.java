@@ -183,6 +183,11 @@ public final class DirectoryWriter implements DirectoryWrites {
             each.settle();
     }
 
+    void revokeAll() throws IOException {
+        for (LogTail each : logs.values())
+            each.revokeEntries();
+    }
+
     /** @param isFirst whether the log has not changed since the last sweep */
     void changed(LogTail log, boolean isFirst) {
         if (isFirst) {
@@ -206,6 +211,7 @@ public final class DirectoryWriter implements DirectoryWrites {
                 sweep();
                 if (memory.evictExpired() || memory.pinnedBytes() > 0)
                     scheduleSweep();
+                journal.abandonIfDeleted();
             }));
         } catch (Shard.ShardClosedException stopping) {
             // The shutdown writes all tails.

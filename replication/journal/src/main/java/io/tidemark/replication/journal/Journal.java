@@ -4,6 +4,7 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -47,6 +48,7 @@ final class Journal {
     private final Deque<Section> used = new ConcurrentLinkedDeque<>();
     private final AtomicBoolean isGrowing = new AtomicBoolean();
     private final AtomicBoolean isCheckpointing = new AtomicBoolean();
+    private final AtomicBoolean isAbandoned = new AtomicBoolean();
 
     private volatile @Nullable JournalFile file;
     private volatile long growAfterMs = Long.MIN_VALUE;
@@ -73,7 +75,7 @@ final class Journal {
     /** Begins a frame with room for an entry of this size; returns false if the journal has none. */
     boolean beginFrame(long entryBytes) {
         // A replay must not need space that the disk may no longer have.
-        if (writer.failure() != null || !writer.hasDiskSpace()
+        if (writer.failure() != null || isAbandoned.get() || !writer.hasDiskSpace()
                 || !findRoom(entryBytes + Frame.MAX_OVERHEAD_BYTES))
             return false;
         int sectionBytes = opened().header().sectionBytes();
@@ -227,8 +229,24 @@ final class Journal {
     /** The bytes that frames can still take, with the sections that the journal may add. */
     long roomBytes() {
         JournalFile open = file;
-        return open == null ? 0
+        return open == null || isAbandoned.get() ? 0
                 : (long) Math.max(0, limits.maxSections() - used.size()) * open.header().sectionBytes();
+    }
+
+    /**
+     * Writes to a deleted file succeed, but no start would replay them. So without its file the journal takes no more
+     * frames, and the logs are made independent of those that it has.
+     */
+    void abandonIfDeleted() throws IOException {
+        Path path = writer.path().resolve(JournalHeader.FILE_NAME);
+        if (file == null || writer.disk().exists(path) || !isAbandoned.compareAndSet(false, true))
+            return;
+        LOG.error("The journal {} was deleted. Each partition is synced by itself, which is slower, until the"
+                + " node is restarted", path);
+        writer.whileOpen(() -> {
+            writer.revokeAll();
+            writer.markJournal(false);
+        });
     }
 
     /** Syncs all journaled files, and gives up all frames. No commit may be pending. */

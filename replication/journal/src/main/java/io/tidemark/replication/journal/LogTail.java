@@ -345,6 +345,11 @@ final class LogTail {
         });
     }
 
+    /** Called when no start will replay the journal. */
+    void revokeEntries() throws IOException {
+        locked(this::revoke);
+    }
+
     void truncate(FileTail tail, long size) throws IOException {
         locked(() -> {
             revokeIfJournaled(tail.path());

@@ -348,6 +348,21 @@ class JournalTest {
     }
 
     @Test
+    void aRunningNodeWhoseJournalIsDeletedSyncsItsSegmentsInstead() throws IOException {
+        appendJournaled(3);
+        disk.delete(JOURNAL);
+        disk.syncDirectory(JournaledNode.DATA);
+        scheduler.runForMs(1_000, 10_000);
+        append(log, 100);
+        append(log, 100);
+        assertThat(log.log.durableOffset()).isEqualTo(7);
+
+        losePower();
+        assertThat(endAfterStart()).isEqualTo(7);
+        assertThat(node.store.lostLogs()).isEmpty();
+    }
+
+    @Test
     void aFailedSyncOfASegmentKeepsTheJournalAndIsNeverRepeated() {
         appendJournaled(3);
         disk.faults().failNext(DiskOperation.FORCE, SEGMENT);

@@ -29,7 +29,7 @@ public final class BallastDisk extends ForwardingDisk {
      */
     private static final String SPARE_NAME = FILE_NAME + "_spare";
     private static final long SPARE_BYTES = 1 << 20;
-    private static final long MIN_BYTES_WITH_SPARE = 4 * SPARE_BYTES;
+    private static final long MIN_BYTES_WITH_SPARE = 2 * SPARE_BYTES;
 
     /** A file system with less free space than this is full. XFS refuses a new file with about 200 KiB free. */
     private static final long FULL_BYTES = 512 << 10;

@@ -131,10 +131,11 @@ class BallastDiskTest {
         assertThat(below.exists(other.resolve(BallastDisk.FILE_NAME))).isTrue();
     }
 
-    @Test
-    void aWriteIsAlsoCompletedAfterAnotherProgramHasTakenTheFreedSpace() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {2 << 20, 4 << 20})
+    void aWriteIsAlsoCompletedAfterAnotherProgramHasTakenTheFreedSpace(int ballastBytes) throws IOException {
         below.faults().limitBytes(DATA, 6 << 20);
-        disk.load(DATA, 4 << 20);
+        disk.load(DATA, ballastBytes);
         try (DiskFile other = below.open(DATA.resolve("other"), Mode.APPEND);
                 DiskFile file = disk.open(FILE, Mode.APPEND)) {
             for (int i = 0; i < 2; i++) {

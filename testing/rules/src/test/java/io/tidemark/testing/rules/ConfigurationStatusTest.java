@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class ConfigurationStatusTest {
     /** Classes that only validate values; a key that nothing else reads has no effect. */
     private static final Set<String> CHECKS = Set.of("CrossChecks", "GroupRules", "TopicRules",
-            "BrokerRules", "PluginChecks");
+            "BrokerRules", "PluginChecks", "IgnoredRestrictions", "ConfigLoader");
 
     /** Keys that are read for features that do not exist yet. */
     private static final Map<String, String> READ_FOR_NOTHING = Map.of(
@@ -44,7 +44,8 @@ class ConfigurationStatusTest {
      */
     private static final Set<String> COMBINING_LAYERS = Set.of("TopicReplicationConfig",
             "StaticMinInsyncReplicas",
-            "StaticConfigMismatch", "Adoption", "CordonedBrokers", "StoredRecoverySetting", "FailoverDelays");
+            "StaticConfigMismatch", "Adoption", "CordonedBrokers", "StoredRecoverySetting", "FailoverDelays",
+            "ConfiguredIdFloor", "LostSchemaIds");
 
     private static final Map<String, ConfigKey<?>> KEYS = new TreeMap<>();
     private static final List<KeyUse> USES = new ArrayList<>();

@@ -27,7 +27,7 @@ final class ModuleDependencies {
             Map.entry("budget", Set.of()), //
             Map.entry("disk", Set.of("port", "system")), //
             Map.entry("peer", Set.of("port", "system", "task")), //
-            Map.entry("id", Set.of("port")), //
+            Map.entry("id", Set.of("port", "digest")), //
             Map.entry("digest", Set.of()), //
             Map.entry("mirror", Set.of("metadata")), //
             Map.entry("status", Set.of("digest", "mirror", "metadata")), //
@@ -45,7 +45,7 @@ final class ModuleDependencies {
             Map.entry("sasl", Set.of("port", "system", "digest", "config", "metadata", "access", "plugin")), //
             Map.entry("admin",
                     Set.of("port", "system", "text", "config", "metadata", "access", "quota", "sasl",
-                            "status",
+                            "status", "id", "wire",
                             "mirror", "schema", "balance", "budget")));
 
     private ModuleDependencies() {}

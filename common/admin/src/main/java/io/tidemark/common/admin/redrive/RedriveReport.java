@@ -125,6 +125,8 @@ public final class RedriveReport {
             sentRows.forEach((row, count) -> table.row(row.topic(), count.letters,
                     Wording.duration(Math.max(0, clock.wallMs() - count.oldestMs)), row.reason()));
             table.print(out, "  ");
+            if (dryRun)
+                out.println("Every group that reads these topics would get the records again.");
         }
         if (!skippedRows.isEmpty()) {
             out.println("Skipped " + ConsoleText.count(skipped, "dead letter") + ":");

@@ -84,12 +84,14 @@ final class ScheduleStatuses {
 
     private static SchedulesPart withoutHiddenTargets(VisibleStatus visible, SchedulesPart part) {
         ScheduleListing listing = part.getScheduleListing();
-        return part.toBuilder().setScheduleListing(listing.toBuilder().clearSchedules()
-                .addAllSchedules(listing.getSchedulesList().stream()
-                        .filter(each -> maySee(visible.client()::has, listing.getStatus().getTopic(),
-                                each.getTarget()))
-                        .toList()))
-                .build();
+        List<ListedSchedule> shown = listing.getSchedulesList().stream()
+                .filter(each -> maySee(visible.client()::has, listing.getStatus().getTopic(),
+                        each.getTarget()))
+                .toList();
+        if (shown.size() == listing.getSchedulesCount())
+            return part;
+        return part.toBuilder().setScheduleListing(listing.toBuilder().clearSchedules().addAllSchedules(shown)
+                .setStatus(listing.getStatus().toBuilder().setHidesSchedules(true))).build();
     }
 
     /** Selects a client's schedules on the shard, so that those of others do not use up its limit. */

@@ -68,8 +68,12 @@ public final class ScheduleClient {
 
     /** Returns the schedule with an id if it is pending, and the counts of its partition alone. */
     public ScheduleOverview withId(byte[] id) throws CommandException {
-        return ask(List.of(partitionOf(id).partition()),
+        ScheduleOverview found = ask(List.of(partitionOf(id).partition()),
                 SchedulesRequest.newBuilder().setLimit(1).setKey(ByteString.copyFrom(id)));
+        if (found.schedulers().stream().anyMatch(SchedulerStatus::getHidesSchedules))
+            throw new CommandException(
+                    "A schedule with this id is pending, but you may neither read nor write its target");
+        return found;
     }
 
     /** Returns the schedule with an id if it is pending, and fails if that is unknown. */

@@ -147,6 +147,22 @@ class ScheduleRefusalsIT {
         assertThat(user.delivered(1).getFirst().headers().headers("scheduler-topic")).hasSize(1);
     }
 
+    @Test
+    @Order(2)
+    void aScheduleForAHiddenTargetIsNotReportedAsGone() throws Exception {
+        SchedulingUser user = SchedulingUser.create(node, "hidden");
+        pause(user);
+        user.schedule(0, "id");
+        user.run(0, "acls add --user other --operation Read --topic hidden");
+        user.await("acls list", "hidden");
+
+        assertThat(user.run(1, "schedules cancel " + user.schedules() + " id"))
+                .contains("is pending, but you may neither read nor write its target");
+        user.run(0, "acls add --user ANONYMOUS --operation Write --topic hidden");
+        user.await("acls list --topic hidden", "ANONYMOUS");
+        user.run(0, "schedules cancel " + user.schedules() + " id");
+    }
+
     private static void pause(SchedulingUser user) throws Exception {
         user.run(0, "configs set --topic " + user.schedules() + " scheduler.pause=true");
         user.awaitPaused();

@@ -2,7 +2,7 @@ package io.tidemark.common.balance;
 
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.Set;
+import java.util.function.ToIntFunction;
 
 /**
  * Plans where replicas are to be. The goals of {@link #plan}, in this order:
@@ -60,11 +60,11 @@ public final class BalancePlanner {
         return new BalancePlan(draft.moves(), before, draft.shares(), obstacles);
     }
 
-    /** Plans further replicas for those partitions of some topics that have fewer than a factor, and spreads their leaders. */
-    public static BalancePlan raise(BalanceInput input, Set<String> topics, int factor) {
+    /** Plans further replicas for the partitions that have fewer than their factor, and spreads their leaders. */
+    public static BalancePlan raise(BalanceInput input, ToIntFunction<BalancePartition> factors) {
         BalanceDraft draft = new BalanceDraft(input);
         List<BrokerShare> before = draft.shares();
-        new RequiredMoves(draft, new TopicShares(draft)).raise(topics, factor);
+        new RequiredMoves(draft, new TopicShares(draft)).raise(factors);
         new EvenTopics(draft).moveLeaders(draft::isChanged);
         return new BalancePlan(draft.moves(), before, draft.shares(), List.of());
     }

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -61,10 +61,10 @@ final class RequiredMoves {
     }
 
     /** Adds replicas to the movable partitions of some topics, as far as brokers have room. */
-    void raise(Set<String> topics, int factor) {
+    void raise(ToIntFunction<BalancePartition> factors) {
         for (int partition = draft.size() - 1; partition >= 0; partition--) {
-            if (draft.partition(partition).isMovable() && topics.contains(draft.partition(partition).topic()))
-                grow(partition, factor);
+            if (draft.partition(partition).isMovable())
+                grow(partition, factors.applyAsInt(draft.partition(partition)));
         }
     }
 

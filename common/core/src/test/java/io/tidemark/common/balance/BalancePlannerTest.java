@@ -224,7 +224,7 @@ class BalancePlannerTest {
                         .toList(),
                 IntStream.range(0, 6)
                         .mapToObj(each -> new BalancePartition("t", each, List.of(0), 0, 0, true)).toList());
-        assertThat(BalancePlanner.raise(input, Set.of("t"), 3).moves())
+        assertThat(BalancePlanner.raise(input, _ -> 3).moves())
                 .map(each -> each.replicas().getFirst())
                 .containsExactlyInAnyOrder(0, 0, 1, 1, 2, 2);
     }

@@ -98,7 +98,7 @@ public final class AutomaticBalance implements ControllerActivationListener, Bal
 
     private boolean hasWork(ClusterImage image, boolean mayRaise) {
         Observation now = observe(image);
-        return now.settings().isEnabled() || (mayRaise && !FactorRaise.candidates(now).isEmpty());
+        return now.settings().isEnabled() || (mayRaise && FactorRaise.hasWork(now));
     }
 
     private Observation observe(ClusterImage image) {

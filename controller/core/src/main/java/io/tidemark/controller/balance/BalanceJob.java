@@ -173,7 +173,7 @@ final class BalanceJob {
         if (!raised.moves().isEmpty())
             return begin(now, raised, true);
         if (raise.isPending())
-            obstacle("cannot add replicas to internal topics: they have no leader, or no broker has room",
+            obstacle("cannot add missing replicas: their partitions have no leader, or no broker has room",
                     "raise");
         phase = new Phase.Resting(now.nowNanos());
         return List.of();

@@ -4,6 +4,7 @@ import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.BalanceKeys;
+import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.QuorumRecovery;
@@ -20,9 +21,10 @@ import java.util.stream.Collectors;
  * @param maxBytesPerSecond how much each broker receives at most
  * @param drained the brokers that are to hold nothing
  * @param raisable the internal topics to which this controller may add replicas, also while the balance is off
+ * @param defaultFactor how many replicas it may give to the partitions of other topics that await some
  */
 record BalanceSettings(boolean isEnabled, long intervalNanos, long maxBytesPerSecond, Set<Integer> drained,
-        List<String> raisable) {
+        List<String> raisable, int defaultFactor) {
     BalanceSettings {
         drained = Set.copyOf(drained);
         raisable = List.copyOf(raisable);
@@ -40,6 +42,7 @@ record BalanceSettings(boolean isEnabled, long intervalNanos, long maxBytesPerSe
                 config.currentValue(BalanceKeys.REPLICA_REBALANCE_MAX_BYTES_PER_SECOND),
                 config.currentValue(BalanceKeys.REPLICA_REBALANCE_DRAINED_BROKERS).stream()
                         .map(Integer::valueOf).collect(Collectors.toSet()),
-                QuorumRecovery.isUnconfirmed(image) ? List.of() : InternalTopics.withDefaultFactor(file));
+                QuorumRecovery.isUnconfirmed(image) ? List.of() : InternalTopics.withDefaultFactor(file),
+                QuorumRecovery.isUnconfirmed(image) ? 1 : file.get(ReplicationKeys.DEFAULT_REPLICATION_FACTOR));
     }
 }

@@ -1,6 +1,6 @@
 /**
  * The automatic balance: the active controller moves replicas until all brokers have even shares, as an operator does
- * with {@code tidemark balance}. Even while it is off, it adds the replicas that internal topics lack because they were
+ * with {@code tidemark balance}. Even while it is off, it adds the replicas that topics lack because they were
  * created in a smaller cluster.
  *
  * <pre>

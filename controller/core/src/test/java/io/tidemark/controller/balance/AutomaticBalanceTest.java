@@ -16,12 +16,16 @@ import io.tidemark.controller.call.BalanceDirective;
 import io.tidemark.controller.call.LoadReport;
 import io.tidemark.controller.call.ReplicaLoads;
 import io.tidemark.controller.decision.ControllerResult;
+import io.tidemark.controller.decision.partition.AlterPartitionReassignments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -265,6 +269,48 @@ class AutomaticBalanceTest {
         assertThat(copies()).containsExactly(0);
         assertThat(told(0).getCopyBytesPerSecond()).isPositive();
         assertThat(reassigning()).as("the balance is off").isEmpty();
+    }
+
+    private void createAwaitingReplicas(int... replicas) {
+        write(List.of(Events.topic(INTERNAL, "early"),
+                Events.created(Events.partition(INTERNAL, 0, replicas).setAwaitsReplicas(true))));
+    }
+
+    private void reassignTo(Integer... replicas) {
+        AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData();
+        request.topics().add(new ReassignableTopic().setName("early")
+                .setPartitions(List.of(new ReassignablePartition().setReplicas(List.of(replicas)))));
+        controllers.submit(
+                (image, context) -> new AlterPartitionReassignments().decide(image, request, context));
+        controllers.runForMs(10);
+    }
+
+    @Test
+    void topicOfASmallerClusterGrowsAndOneWithAChosenFactorDoesNot() {
+        createAwaitingReplicas(0);
+        lastBrokerJoins();
+        assertThat(internalReplicas()).isEqualTo(3);
+        assertThat(reassigning()).isEmpty();
+    }
+
+    @Test
+    void topicOfASmallerClusterStopsGrowingOnceAnOperatorTakesReplicasAway() {
+        createAwaitingReplicas(0, 1);
+        reassignTo(0);
+        lastBrokerJoins();
+        assertThat(internalReplicas()).isOne();
+        assertThat(controllers.committed().topics().counts().awaitingReplicas()).isZero();
+    }
+
+    @Test
+    void topicOfASmallerClusterStillGrowsAfterACancelledRaise() {
+        createAwaitingReplicas(0);
+        lastBrokerJoins();
+        controllers.submit(BalanceCommands.cancel(List.of(new TopicIdPartition(INTERNAL, 0, "early"))));
+        runForSeconds(5);
+        assertThat(internalReplicas()).isOne();
+        lastBrokerJoins();
+        assertThat(internalReplicas()).isEqualTo(3);
     }
 
     @Test

@@ -92,7 +92,7 @@ class BalanceJobTest {
     void drainedBrokerLosesAllAndGetsNothing() {
         cluster.settle();
         cluster.settings = new BalanceSettings(true, BalancedCluster.ON.intervalNanos(),
-                BalancedCluster.ON.maxBytesPerSecond(), Set.of(0), List.of());
+                BalancedCluster.ON.maxBytesPerSecond(), Set.of(0), List.of(), 3);
         cluster.settle();
         assertThat(cluster.replicasOn(0)).isZero();
         cluster.stepAfterMs(300_000);
@@ -106,7 +106,7 @@ class BalanceJobTest {
     @Test
     void saysWhyABrokerCannotBeDrained() {
         cluster.settings = new BalanceSettings(true, BalancedCluster.ON.intervalNanos(),
-                BalancedCluster.ON.maxBytesPerSecond(), Set.of(0, 3), List.of());
+                BalancedCluster.ON.maxBytesPerSecond(), Set.of(0, 3), List.of(), 3);
         cluster.step();
         assertThat(cluster.step().directive().getStatus()).contains("cannot drain all", "too few brokers");
     }

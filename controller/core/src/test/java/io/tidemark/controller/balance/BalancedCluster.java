@@ -31,9 +31,9 @@ final class BalancedCluster {
     static final Uuid TOPIC = new Uuid(7, 7);
     static final long BYTES = 10_000_000;
     static final BalanceSettings ON = new BalanceSettings(true, TimeUnit.SECONDS.toNanos(300), 1_000_000_000,
-            Set.of(), List.of());
+            Set.of(), List.of(), 3);
     static final BalanceSettings OFF = new BalanceSettings(false, ON.intervalNanos(), ON.maxBytesPerSecond(),
-            Set.of(), List.of());
+            Set.of(), List.of(), 3);
 
     /** What each broker was last told to copy, as it reports to the next active controller. */
     private List<BalanceCopy> copies = List.of();

@@ -143,7 +143,7 @@ final class TopicReconciliation {
                 .setPartition(was.getPartition()).addAllReplicas(replicas).setLeader(PartitionImage.NO_LEADER)
                 .setLastKnownLeader(PartitionImage.UNKNOWN_LEADER).setLeaderEpoch(highestEpoch + EPOCH_GAP)
                 .setPartitionEpoch(was.getPartitionEpoch() + EPOCH_GAP)
-                .setUnknownFields(was.getUnknownFields());
+                .setAwaitsReplicas(was.getAwaitsReplicas()).setUnknownFields(was.getUnknownFields());
         long lost = replicas.stream().filter(id -> lacksLog(id, holders)).count();
         if (lost == 0)
             return now.build();

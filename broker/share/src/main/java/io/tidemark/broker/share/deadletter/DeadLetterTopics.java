@@ -71,8 +71,8 @@ final class DeadLetterTopics {
             return in(topic, records);
         // A letter may become the only copy of its record, so it gets as many replicas.
         PartitionImage partition = source.partitions().get(records.partition().partition());
-        return missing(name, 1, (short) (partition.replicas().size() - partition.addingReplicas().size()),
-                source);
+        return missing(name, 1, partition.awaitsReplicas() ? TopicCreator.DEFAULT
+                : (short) (partition.replicas().size() - partition.addingReplicas().size()), source);
     }
 
     private boolean hasAuthorizer() {

@@ -29,7 +29,7 @@ public final class ReplicationKeys {
             .defaultsTo(InternalTopicKeys.DEFAULT_FACTOR, "3, or as many as there are brokers").atLeast(1)
             .changedFrom("1", "With one replica, the loss of one disk loses acknowledged records.").served()
             .doc("The default replication factor of a new topic. If it is set, no such topic is created on fewer"
-                    + " brokers.");
+                    + " brokers. Otherwise replicas are added when brokers join.");
     public static final ConfigKey<Optional<Integer>> MIN_INSYNC_REPLICAS = TABLE
             .key("min.insync.replicas", ValueType.integers(Unit.NONE).optional())
             .defaultsTo(Optional.empty(), "half of the topic's replicas, rounded up").atLeast(1).dynamic()

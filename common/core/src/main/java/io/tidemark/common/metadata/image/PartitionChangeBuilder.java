@@ -89,6 +89,14 @@ public final class PartitionChangeBuilder {
         return this;
     }
 
+    public PartitionChangeBuilder awaitsReplicas(boolean awaits) {
+        if (awaits == was.awaitsReplicas())
+            return this;
+        event.setAwaitsReplicas(awaits);
+        differs = true;
+        return this;
+    }
+
     public PartitionChangeBuilder directories(ReplicaDirectories now) {
         directories = now;
         return this;

@@ -36,25 +36,33 @@ public final class PartitionImage {
     private final int partitionEpoch;
 
     /**
-     * The fields that only a partition with failed replicas or under reassignment uses.
+     * The fields that only a partition with failed or missing replicas or under reassignment uses.
      *
      * @param eligibleLeaderReplicas KIP-966
      * @param lastKnownLeader or {@link #NO_LEADER}
      * @param addingReplicas of a reassignment
      * @param removingReplicas of a reassignment
+     * @param awaitsReplicas see {@link PartitionImage#awaitsReplicas}
      * @param unknown fields that newer nodes wrote
      */
     record RareFields(BrokerIds eligibleLeaderReplicas, int lastKnownLeader, BrokerIds addingReplicas,
-            BrokerIds removingReplicas, UnknownFieldSet unknown) {
-        static final RareFields NOTHING = new RareFields(BrokerIds.NONE, NO_LEADER, BrokerIds.NONE,
-                BrokerIds.NONE, UnknownFieldSet.getDefaultInstance());
+            BrokerIds removingReplicas, boolean awaitsReplicas, UnknownFieldSet unknown) {
+        static final RareFields NOTHING = empty(false);
+        private static final RareFields ONLY_AWAITING = empty(true);
 
-        /** Returns {@link #NOTHING} if all fields are empty. */
+        private static RareFields empty(boolean awaitsReplicas) {
+            return new RareFields(BrokerIds.NONE, NO_LEADER, BrokerIds.NONE, BrokerIds.NONE, awaitsReplicas,
+                    UnknownFieldSet.getDefaultInstance());
+        }
+
+        /** Returns a shared instance for the usual partitions, also for those of a small cluster. */
         static RareFields of(BrokerIds elr, int lastKnownLeader, BrokerIds adding, BrokerIds removing,
-                UnknownFieldSet unknown) {
+                boolean awaitsReplicas, UnknownFieldSet unknown) {
             boolean nothing = lastKnownLeader == NO_LEADER && elr.isEmpty() && adding.isEmpty()
                     && removing.isEmpty() && unknown.isEmpty();
-            return nothing ? NOTHING : new RareFields(elr, lastKnownLeader, adding, removing, unknown);
+            if (nothing)
+                return awaitsReplicas ? ONLY_AWAITING : NOTHING;
+            return new RareFields(elr, lastKnownLeader, adding, removing, awaitsReplicas, unknown);
         }
     }
 
@@ -160,6 +168,11 @@ public final class PartitionImage {
         return !rareFields.addingReplicas.isEmpty() || !rareFields.removingReplicas.isEmpty();
     }
 
+    /** Whether it has fewer replicas than the default only for lack of brokers, and gets more when they join. */
+    public boolean awaitsReplicas() {
+        return rareFields.awaitsReplicas;
+    }
+
     /** The log directory of a broker's replica; the zero id where it is not known, or there is no replica. */
     public Uuid directory(int brokerId) {
         int index = directories.isUnknown() ? -1 : replicas.indexOf(brokerId);
@@ -224,6 +237,7 @@ public final class PartitionImage {
         record.addAllEligibleLeaderReplicas(rareFields.eligibleLeaderReplicas.toList())
                 .addAllAddingReplicas(rareFields.addingReplicas.toList())
                 .addAllRemovingReplicas(rareFields.removingReplicas.toList())
+                .setAwaitsReplicas(rareFields.awaitsReplicas)
                 .setUnknownFields(rareFields.unknown);
     }
 
@@ -247,7 +261,7 @@ public final class PartitionImage {
         if (hasRare())
             text += ", eligible leader replicas " + rareFields.eligibleLeaderReplicas + ", last known leader "
                     + rareFields.lastKnownLeader + ", adding " + rareFields.addingReplicas + ", removing "
-                    + rareFields.removingReplicas;
+                    + rareFields.removingReplicas + (awaitsReplicas() ? ", awaits replicas" : "");
         return text;
     }
 }

@@ -17,7 +17,7 @@ final class PartitionReplay {
                 event.getLastKnownLeader(),
                 interner.brokers(event.getAddingReplicasCount(), event::getAddingReplicas),
                 interner.brokers(event.getRemovingReplicasCount(), event::getRemovingReplicas),
-                event.getUnknownFields());
+                event.getAwaitsReplicas(), event.getUnknownFields());
         boolean allInSync = event.getIsrList().equals(event.getReplicasList());
         BrokerIds isr = allInSync ? replicas : interner.brokers(event.getIsrCount(), event::getIsr);
         return new PartitionImage(replicas, isr, event.getLeader(), event.getLeaderEpoch(),
@@ -65,6 +65,7 @@ final class PartitionReplay {
                         event.getAddingReplicasCount(), event::getAddingReplicas, event, interner),
                 brokers(PartitionChanged.REMOVING_REPLICAS_FIELD_NUMBER, was.removingReplicas(),
                         event.getRemovingReplicasCount(), event::getRemovingReplicas, event, interner),
+                event.hasAwaitsReplicas() ? event.getAwaitsReplicas() : was.awaitsReplicas(),
                 unknown(was.unknown(), event));
     }
 

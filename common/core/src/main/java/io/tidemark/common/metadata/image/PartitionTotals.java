@@ -19,6 +19,7 @@ public final class PartitionTotals {
 
     private int leaderless;
     private int reassigning;
+    private int awaitingReplicas;
     private int awaitingPreferredLeader;
 
     private PartitionTotals() {
@@ -33,6 +34,7 @@ public final class PartitionTotals {
         ledByOthers = new Tally(before.ledByOthers.byBroker);
         leaderless = before.leaderless;
         reassigning = before.reassigning;
+        awaitingReplicas = before.awaitingReplicas;
         awaitingPreferredLeader = before.awaitingPreferredLeader;
     }
 
@@ -72,6 +74,10 @@ public final class PartitionTotals {
         return reassigning;
     }
 
+    public int awaitingReplicas() {
+        return awaitingReplicas;
+    }
+
     /** Returns the counts after some changes. Takes time with their size and the number of brokers. */
     PartitionTotals after(Collection<TopicDelta> deltas) {
         if (deltas.isEmpty())
@@ -108,6 +114,7 @@ public final class PartitionTotals {
             awaitingPreferredLeader += partition.isr().contains(first) ? change : 0;
         }
         reassigning += partition.isReassigning() ? change : 0;
+        awaitingReplicas += partition.awaitsReplicas() ? change : 0;
     }
 
     /** A count for each broker, which copies its map before the first change. */

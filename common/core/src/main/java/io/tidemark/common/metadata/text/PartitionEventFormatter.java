@@ -33,6 +33,8 @@ final class PartitionEventFormatter {
         text.addUnlessEmpty("adding", event.getAddingReplicasList());
         text.addUnlessEmpty("removing", event.getRemovingReplicasList());
         text.addUnlessEmpty("log directories", directories(event.getDirectoriesList()));
+        if (event.getAwaitsReplicas())
+            text.add("awaits replicas", "true");
         return text.joined();
     }
 
@@ -67,6 +69,9 @@ final class PartitionEventFormatter {
                 each -> each.removingReplicas().toString(), event.getRemovingReplicasList());
         list(event, PartitionChanged.DIRECTORIES_FIELD_NUMBER, "log directories", was,
                 each -> each.directories().toString(), directories(event.getDirectoriesList()));
+        if (event.hasAwaitsReplicas())
+            change("awaits replicas", was, each -> Boolean.toString(each.awaitsReplicas()),
+                    Boolean.toString(event.getAwaitsReplicas()));
     }
 
     /** Adds a list that changed. An empty list changed only if the event names its field in {@code emptied}. */

@@ -1,5 +1,7 @@
 package io.tidemark.controller.decision.mirror;
 
+import io.tidemark.common.config.InternalTopics;
+import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.RestoredTopic;
 import io.tidemark.common.metadata.image.ConfigImage;
@@ -116,10 +118,13 @@ final class CopiedTopics {
         return add(result.errorMessage(), records).or(() -> missingPartitions(source, topic.numPartitions()));
     }
 
+    /** A copy that gets the default factor does not name it, so that it grows with a small cluster. */
     private short replicationFactor(SourceTopicDefinition source) {
-        int wanted = mirror.getReplicationFactor() > 0 ? mirror.getReplicationFactor()
-                : source.getReplicationFactor();
-        return (short) (wanted > 0 ? Math.min(wanted, Short.MAX_VALUE) : -1);
+        boolean isChosen = mirror.getReplicationFactor() > 0;
+        int wanted = isChosen ? mirror.getReplicationFactor() : source.getReplicationFactor();
+        boolean isDefault = !isChosen && wanted == InternalTopics.factor(
+                ReplicationKeys.DEFAULT_REPLICATION_FACTOR, context.config(), batch.image().brokers().byId().size());
+        return (short) (wanted > 0 && !isDefault ? Math.min(wanted, Short.MAX_VALUE) : -1);
     }
 
     private Optional<String> grow(SourceTopicDefinition source, int present) {

@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.partition;
 
+import io.tidemark.common.config.key.InternalTopicKeys;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -37,13 +38,20 @@ record PartitionState(Assignment assignment, BrokerIds isr, BrokerIds elr, int l
                 .isr(isr)
                 .eligibleLeaderReplicas(elr)
                 .leader(leader)
-                .lastKnownLeader(lastKnownLeader);
+                .lastKnownLeader(lastKnownLeader)
+                .awaitsReplicas(was.awaitsReplicas() && stillAwaitsReplicas(Assignment.of(was)));
         boolean moved = !assignment.replicas().equals(was.replicas());
         if (moved && !assignment.replicas().containsAll(was.replicas()))
             builder.newLeaderEpoch(); // a removed replica must not go on fetching in this epoch
         if (!was.directories().isUnknown() || emptied != PartitionImage.NO_LEADER)
             builder.directories(directories(was, emptied));
         return builder.toRecord();
+    }
+
+    /** The wait ends with the default factor, and when an operator takes replicas away. */
+    private boolean stillAwaitsReplicas(Assignment before) {
+        int settled = assignment.originalReplicas().size();
+        return settled < InternalTopicKeys.DEFAULT_FACTOR && settled >= before.originalReplicas().size();
     }
 
     /**

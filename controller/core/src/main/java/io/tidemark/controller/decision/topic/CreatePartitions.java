@@ -2,6 +2,7 @@ package io.tidemark.controller.decision.topic;
 
 import static io.tidemark.controller.decision.Refusal.refused;
 
+import io.tidemark.common.config.key.InternalTopicKeys;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.Era;
 import io.tidemark.common.id.RegistryTopic;
@@ -124,8 +125,10 @@ public final class CreatePartitions
         return switch (newPartitions(image, request, topic, context, batch, room)) {
             case NewPartitions.Refused(Refusal why) -> Optional.of(why);
             case NewPartitions.Placed placed -> context.quota().charge(placed.replicas().size()).or(() -> {
-                List<MetadataRecord> records = placed.toRecords(image, context, topic.id(),
-                        topic.partitions().size());
+                int size = topic.partitions().size();
+                List<MetadataRecord> records = placed.toRecords(image, context, topic.id(), size,
+                        size > 0 && topic.partitions().get(0).awaitsReplicas()
+                                && placed.replicas().getFirst().size() < InternalTopicKeys.DEFAULT_FACTOR);
                 if (!batch.add(mirrored == null ? records : inEra(mirrored.getEra(), records)))
                     return Optional.of(BoundedBatch.tooLarge());
                 room.take(placed.replicas());

@@ -32,13 +32,20 @@ sealed interface NewPartitions {
             replicas = List.copyOf(replicas);
         }
 
-        /** Returns the events. */
+        /**
+         * Returns the events.
+         *
+         * @param awaitReplicas see {@link PartitionImage#awaitsReplicas}
+         */
         List<MetadataRecord> toRecords(ClusterImage image, DecisionContext context, Uuid topicId,
-                int firstNumber) {
+                int firstNumber, boolean awaitReplicas) {
             UuidValue id = UuidValues.of(topicId);
             List<MetadataRecord> records = new ArrayList<>(replicas.size());
             for (int i = 0; i < replicas.size(); i++)
-                records.add(created(image, context, id, firstNumber + i, replicas.get(i)));
+                records.add(MetadataRecord.newBuilder()
+                        .setPartitionCreated(created(image, context, id, firstNumber + i, replicas.get(i))
+                                .setAwaitsReplicas(awaitReplicas))
+                        .build());
             return records;
         }
     }
@@ -84,8 +91,8 @@ sealed interface NewPartitions {
                 .orElse(checked);
     }
 
-    private static MetadataRecord created(ClusterImage image, DecisionContext context, UuidValue topicId,
-            int number, BrokerIds replicas) {
+    private static PartitionCreated.Builder created(ClusterImage image, DecisionContext context,
+            UuidValue topicId, int number, BrokerIds replicas) {
         PartitionCreated.Builder event = PartitionCreated.newBuilder()
                 .setTopicId(topicId)
                 .setPartition(number)
@@ -98,6 +105,6 @@ sealed interface NewPartitions {
         int leader = event.getIsrList().stream().filter(each -> !context.reports().stalled().contains(each))
                 .findFirst()
                 .orElse(event.getIsr(0));
-        return MetadataRecord.newBuilder().setPartitionCreated(event.setLeader(leader)).build();
+        return event.setLeader(leader);
     }
 }

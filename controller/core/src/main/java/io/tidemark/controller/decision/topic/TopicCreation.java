@@ -116,7 +116,9 @@ final class TopicCreation {
                 .build());
         if (!own.isEmpty())
             records.add(configChanged(topic.name(), own));
-        for (MetadataRecord each : partitions.toRecords(image, context, id, 0))
+        boolean awaitsReplicas = topic.replicationFactor() == UNSPECIFIED && topic.assignments().isEmpty()
+                && TopicSizes.lacksBrokers(topic.name(), context.config(), image.brokers().byId().size());
+        for (MetadataRecord each : partitions.toRecords(image, context, id, 0, awaitsReplicas))
             records.add(restored.map(from -> continuing(each, from)).orElse(each));
         if (!batch.add(records))
             return new Outcome.Refused(BoundedBatch.tooLarge());

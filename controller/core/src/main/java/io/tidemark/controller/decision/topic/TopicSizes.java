@@ -21,6 +21,12 @@ final class TopicSizes {
                 : ReplicationKeys.DEFAULT_REPLICATION_FACTOR, config, brokers);
     }
 
+    /** Returns whether a client's topic would get more replicas in a larger cluster. Internal ones are known by name. */
+    static boolean lacksBrokers(String topic, NodeConfig config, int brokers) {
+        return !InternalTopics.NAMES.contains(topic)
+                && replicationFactor(topic, config, brokers) < replicationFactor(topic, config, Integer.MAX_VALUE);
+    }
+
     private static ConfigKey<Integer> partitionsKey(String topic) {
         return switch (topic) {
             case Topic.GROUP_METADATA_TOPIC_NAME -> InternalTopicKeys.OFFSETS_TOPIC_NUM_PARTITIONS;

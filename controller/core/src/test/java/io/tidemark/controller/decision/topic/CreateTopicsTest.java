@@ -81,6 +81,17 @@ class CreateTopicsTest {
                 ClusterImages.context("default.replication.factor=1"))).replicationFactor()).isOne();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, -1, num.partitions=1, true", "2, -1, num.partitions=1, true",
+        "3, -1, num.partitions=1, false", "1, 1, num.partitions=1, false",
+        "1, -1, default.replication.factor=1, false"})
+    void aTopicAwaitsReplicasOnlyIfNobodyHasChosenItsLowFactor(int brokers, int factor, String setting,
+            boolean awaits) {
+        assertThat(new CreateTopics().decide(ClusterImages.ofBrokers(brokers), request(topic("t", 1, factor)),
+                ClusterImages.context(setting)).records().getLast().getPartitionCreated().getAwaitsReplicas())
+                .isEqualTo(awaits);
+    }
+
     @Test
     void aDefaultReplicationFactorIsNotLoweredForOrdinaryTopics() {
         assertRefused(new CreateTopics().decide(THREE, request(topic("t", -1, -1)),

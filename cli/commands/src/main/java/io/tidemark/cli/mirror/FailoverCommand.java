@@ -43,7 +43,7 @@ final class FailoverCommand extends MirrorChangeCommand {
         if (!isSure)
             throw new CommandException(
                     "Nothing was changed: if the source runs, 'tidemark mirror promote' loses nothing; add --yes to fail over");
-        mirrors.promote(view, topics.pattern());
+        mirrors.promote(view, topics.pattern(), true);
         mirrors.awaitWritable(view, topics.pattern());
         note("Made " + ConsoleText.count(view.readOnlyTopics().size(), "topic")
                 + " writable. Keep clients away from the source if it returns.");

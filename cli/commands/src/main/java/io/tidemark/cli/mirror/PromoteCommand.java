@@ -77,7 +77,7 @@ final class PromoteCommand extends MirrorChangeCommand {
         try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
             wait.await(reason -> progress.update("Waiting: " + reason));
         }
-        mirrors.promote(wait.view(), topics.pattern());
+        mirrors.promote(wait.view(), topics.pattern(), false);
         try {
             mirrors.awaitWritable(wait.view(), topics.pattern());
         } finally {

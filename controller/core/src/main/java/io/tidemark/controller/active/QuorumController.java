@@ -24,6 +24,7 @@ import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.ReplicaCapacities;
 import io.tidemark.controller.decision.ReportedLogEnds;
 import io.tidemark.controller.decision.Sweep;
+import io.tidemark.controller.decision.config.LostSchemaIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -400,8 +401,10 @@ public final class QuorumController implements QuorumListener {
     private <R> void decide(Submitted<R> submitted, SpeculativeState state) {
         ControllerCommand<R> command = submitted.command();
         ControllerResult<R> controllerResult;
+        List<MetadataRecord> records;
         try {
             controllerResult = command.decide(state.image(), context());
+            records = LostSchemaIds.afterElections(state.image(), controllerResult.records(), config);
         } catch (RuntimeException e) {
             LOG.error("Unexpected error in {}; the request was rejected", command, e);
             submitted.callback().accept(new Outcome.NotDone<>(Errors.UNKNOWN_SERVER_ERROR, "" + e));
@@ -409,9 +412,8 @@ public final class QuorumController implements QuorumListener {
         }
         R response = controllerResult.response();
         DeferredResponse<R> deferred = new DeferredResponse<>(submitted.callback(), response,
-                command.responseBytes(response), !controllerResult.records().isEmpty());
-        Refusal refusal = proposeAndAwait(controllerResult.records(), controllerResult.receipt(), deferred,
-                false, state);
+                command.responseBytes(response), !records.isEmpty());
+        Refusal refusal = proposeAndAwait(records, controllerResult.receipt(), deferred, false, state);
         if (refusal != null)
             refuse(command, refusal, submitted.callback());
     }
@@ -441,7 +443,8 @@ public final class QuorumController implements QuorumListener {
         Sweep sweep = running.sweep();
         List<MetadataRecord> records;
         try {
-            records = sweep.step(state.image(), context());
+            records = LostSchemaIds.afterElections(state.image(), sweep.step(state.image(), context()),
+                    config);
         } catch (RuntimeException e) {
             LOG.error("Unexpected error in {}; it was aborted", sweep, e);
             sweeps.remove(sweep);

@@ -43,6 +43,7 @@ record BalanceSettings(boolean isEnabled, long intervalNanos, long maxBytesPerSe
                 config.currentValue(BalanceKeys.REPLICA_REBALANCE_DRAINED_BROKERS).stream()
                         .map(Integer::valueOf).collect(Collectors.toSet()),
                 QuorumRecovery.isUnconfirmed(image) ? List.of() : InternalTopics.withDefaultFactor(file),
-                QuorumRecovery.isUnconfirmed(image) ? 1 : file.get(ReplicationKeys.DEFAULT_REPLICATION_FACTOR));
+                QuorumRecovery.isUnconfirmed(image) ? 1
+                        : file.get(ReplicationKeys.DEFAULT_REPLICATION_FACTOR));
     }
 }

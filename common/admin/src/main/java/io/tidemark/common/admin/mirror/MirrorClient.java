@@ -102,10 +102,11 @@ public record MirrorClient(MirrorTransport transport) {
      * Promotes the read-only topics of a view.
      *
      * @param topics the pattern that has selected them; if it is empty, the mirror ends
+     * @param isFailover whether they may lack records of the source
      */
-    public void promote(MirrorView view, String topics) throws CommandException {
+    public void promote(MirrorView view, String topics, boolean isFailover) throws CommandException {
         change(view.name(), MirrorChange.newBuilder().setPromote(MirrorPromotion.newBuilder()
-                .setEnds(topics.isEmpty())
+                .setEnds(topics.isEmpty()).setIsFailover(isFailover)
                 .addAllTopicIds(
                         view.readOnlyTopics().stream().map(each -> each.getState().getTopicId()).toList())));
     }

@@ -13,6 +13,7 @@ import static io.tidemark.common.config.key.TopicKeys.RETENTION_BYTES;
 import static io.tidemark.common.config.key.TopicKeys.RETENTION_MS;
 import static io.tidemark.common.config.key.TopicKeys.SCHEMA_PAYLOAD_VALIDATION;
 
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.SchemaRules;
 import io.tidemark.common.config.TopicConfig;
@@ -76,9 +77,9 @@ final class TopicRules {
             return Optional.of("remote.storage.enable cannot be true while "
                     + TieringKeys.REMOTE_LOG_STORAGE_SYSTEM_ENABLE + " is false on the active controller."
                     + " Set it on all nodes, also those that are only controllers.");
-        if (Topic.isInternal(name))
+        if (InternalTopics.NAMES.contains(name))
             return Optional.of("remote.storage.enable cannot be true for " + name
-                    + ": coordinators read it from their disks.");
+                    + ": brokers read it from their disks.");
         return localProblem(topic, LOCAL_RETENTION_MS, RETENTION_MS)
                 .or(() -> localProblem(topic, LOCAL_RETENTION_BYTES, RETENTION_BYTES))
                 .or(() -> lagProblem(topic, REMOTE_COPY_LAG_MS, LOCAL_RETENTION_MS, RETENTION_MS))

@@ -120,7 +120,8 @@ public final class ChangeMirror {
     }
 
     private Optional<Refusal> promote(MirrorChanged mirror, MirrorPromotion promotion) {
-        return new TopicTransitions(batch, mirror.getName()).promote(promotion.getTopicIdsList())
+        return new TopicTransitions(batch, mirror.getName())
+                .promote(promotion.getTopicIdsList(), promotion.getIsFailover())
                 .or(() -> promotion.getEnds() ? end(mirror) : Optional.empty());
     }
 

@@ -123,7 +123,8 @@ final class CopiedTopics {
         boolean isChosen = mirror.getReplicationFactor() > 0;
         int wanted = isChosen ? mirror.getReplicationFactor() : source.getReplicationFactor();
         boolean isDefault = !isChosen && wanted == InternalTopics.factor(
-                ReplicationKeys.DEFAULT_REPLICATION_FACTOR, context.config(), batch.image().brokers().byId().size());
+                ReplicationKeys.DEFAULT_REPLICATION_FACTOR, context.config(),
+                batch.image().brokers().byId().size());
         return (short) (wanted > 0 && !isDefault ? Math.min(wanted, Short.MAX_VALUE) : -1);
     }
 

@@ -11,6 +11,7 @@ import io.tidemark.common.mirror.RestoreTarget;
 import io.tidemark.controller.decision.BoundedBatch;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Refusal;
+import io.tidemark.controller.decision.config.LostSchemaIds;
 import io.tidemark.controller.decision.config.SchedulerRules;
 import io.tidemark.controller.decision.topic.CreatePartitions;
 import io.tidemark.controller.decision.topic.CreateTopics;
@@ -110,6 +111,7 @@ record TopicRestoration(MirrorBatch batch, DecisionContext context) {
         return batch
                 .add(TopicTransitions.recordsWithNewEpochs(batch.image(), topic, finished(state, target),
                         _ -> true))
+                .or(() -> batch.add(LostSchemaIds.skip(batch.image(), topic.name())))
                 .or(() -> restoreTiering(target));
     }
 

@@ -93,11 +93,11 @@ final class TopicTransitions {
     }
 
     /** Makes topics writable. After a refusal the batch must be discarded. */
-    Optional<Refusal> promote(List<UuidValue> topicIds) {
-        return untilRefused(topicIds, this::promoteTopic);
+    Optional<Refusal> promote(List<UuidValue> topicIds, boolean isFailover) {
+        return untilRefused(topicIds, each -> promoteTopic(each, isFailover));
     }
 
-    private Optional<Refusal> promoteTopic(UuidValue id) {
+    private Optional<Refusal> promoteTopic(UuidValue id, boolean isFailover) {
         TopicImage topic = topic(id);
         MirroredTopicChanged state = ownState(id);
         if (topic == null || state == null)
@@ -108,6 +108,7 @@ final class TopicTransitions {
             return invalid("The topic " + topic.name()
                     + " is being truncated: try again when its replicas in sync have done that.");
         return pauseSchedules(topic)
+                .or(() -> batch.add(isFailover ? LostSchemaIds.skip(batch.image(), topic.name()) : List.of()))
                 .or(() -> change(topic, state.toBuilder().setPromoted(true).build(), _ -> true));
     }
 

@@ -24,7 +24,8 @@ final class TopicSizes {
     /** Returns whether a client's topic would get more replicas in a larger cluster. Internal ones are known by name. */
     static boolean lacksBrokers(String topic, NodeConfig config, int brokers) {
         return !InternalTopics.NAMES.contains(topic)
-                && replicationFactor(topic, config, brokers) < replicationFactor(topic, config, Integer.MAX_VALUE);
+                && replicationFactor(topic, config, brokers) < replicationFactor(topic, config,
+                        Integer.MAX_VALUE);
     }
 
     private static ConfigKey<Integer> partitionsKey(String topic) {

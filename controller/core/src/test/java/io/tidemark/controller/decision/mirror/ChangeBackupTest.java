@@ -107,6 +107,15 @@ class ChangeBackupTest {
     }
 
     @Test
+    void aRestoreSkipsTheSchemaIdsThatCameAfterItsPointOnce() {
+        target.setName("_schemas");
+        create();
+        assertThat(List.of(finish(Era.firstEpoch(2)), finish(Era.firstEpoch(2)))).containsOnly("");
+        assertThat(image.configs().of(ConfigResource.CLUSTER_DEFAULT).values())
+                .containsEntry("schema.id.floor", "1000000");
+    }
+
+    @Test
     void aRestoreTouchesNoTopicThatItHasNotCreated() {
         create();
         target.getStateBuilder().setRestorePoint("h-2");
@@ -234,7 +243,7 @@ class ChangeBackupTest {
     }
 
     private TopicImage topic() {
-        return Objects.requireNonNull(image.topics().topic("orders"));
+        return Objects.requireNonNull(image.topics().topic(target.getName()));
     }
 
     /** Returns the refusal or the findings. */

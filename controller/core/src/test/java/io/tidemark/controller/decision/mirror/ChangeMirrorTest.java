@@ -304,6 +304,21 @@ class ChangeMirrorTest {
     }
 
     @Test
+    void aFailoverSkipsTheSchemaIdsThatWereNotCopiedAndAPromotionGoesOn() {
+        accept(apply(source("_schemas", 1)));
+        ClusterImage copying = image;
+        MirrorChange.Builder promotion = promote(false, "_schemas");
+        accept(promotion);
+        assertThat(image.configs().of(ConfigResource.CLUSTER_DEFAULT).values()).isEmpty();
+
+        image = copying;
+        promotion.getPromoteBuilder().setIsFailover(true);
+        accept(promotion);
+        assertThat(image.configs().of(ConfigResource.CLUSTER_DEFAULT).values())
+                .containsEntry("schema.id.floor", "1000000");
+    }
+
+    @Test
     void aPartitionWithoutALeaderGetsANewEpochToo() {
         image = image.replay(new PartitionChangeBuilder(topic("b").id(), 0, topic("b").partitions().get(0))
                 .leader(PartitionImage.NO_LEADER).toRecord().orElseThrow());

@@ -263,9 +263,10 @@ class CreateTopicsTest {
 
     @Test
     void theTopicsOfCoordinatorsStayOnTheDisks() {
-        for (String name : List.of("__consumer_offsets", "__transaction_state", "__share_group_state"))
+        for (String name : List.of("__consumer_offsets", "__transaction_state", "__share_group_state",
+                "_schemas"))
             assertRefused(tiered(THREE, name), Errors.INVALID_CONFIG,
-                    "coordinators read it from their disks");
+                    "brokers read it from their disks");
     }
 
     @Test

@@ -7,10 +7,8 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.SequencedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +19,9 @@ import java.util.stream.Stream;
  * <p>Behind a proxy, many clients share an address. Anybody can write the headers in which a proxy names its client, so
  * a name there counts only once the user has logged in with it. Then it has a limit of its own, which the guesses of
  * others do not use up.
+ *
+ * <p>Clients that nothing tells apart share a limit. Beyond it, the password with which one of them has last logged in
+ * still passes. That confirms a right guess, so it too ends after {@link #MAX_REFUSED} others.
  */
 final class PasswordGuesses {
     static final int MAX_GUESSES = 10;
@@ -28,6 +29,7 @@ final class PasswordGuesses {
     /** Beyond so many guesses from one address, each user has only {@link #MAX_EXCESS_GUESSES} there. */
     static final int MAX_PER_ADDRESS = 500;
     static final int MAX_EXCESS_GUESSES = 3;
+    static final int MAX_REFUSED = 1_000;
     static final long WINDOW_MS = 300_000;
 
     /** Far more than one address may add, so that none can push out its own. */
@@ -65,11 +67,15 @@ final class PasswordGuesses {
 
     /** Those beyond the limit of their address, kept apart so that they push out none of the others. */
     private final SequencedMap<Guess, Long> excessTimesMs = new LinkedHashMap<>();
+
+    /** The refused guesses that were compared with a proven password. None is pushed out. */
+    private final SequencedMap<Guess, Long> refusedTimesMs = new LinkedHashMap<>();
+    private final Map<Guesser, Integer> refusedByGuesser = new HashMap<>();
     private final Map<Guesser, Integer> byGuesser = new HashMap<>();
     private final Map<InetAddress, Integer> byAddress = new HashMap<>();
 
-    /** The clients of proxies that have logged in, the least recent first. */
-    private final SequencedSet<Guesser> known = new LinkedHashSet<>();
+    /** The hash of the password with which each client has last logged in, the least recent first. */
+    private final SequencedMap<Guesser, ByteString> proven = new LinkedHashMap<>();
 
     PasswordGuesses(Clock clock) {
         this.clock = clock;
@@ -80,12 +86,14 @@ final class PasswordGuesses {
         long nowMs = clock.monotonicMs();
         expire(timesMs, nowMs);
         expire(excessTimesMs, nowMs);
+        expire(refusedTimesMs, nowMs);
         Guess guess = new Guess(guesser(source, user), hash);
         if (timesMs.containsKey(guess) || excessTimesMs.containsKey(guess))
             return true;
         boolean isExcess = byAddress.getOrDefault(source.address(), 0) >= MAX_PER_ADDRESS;
         if (byGuesser.getOrDefault(guess.guesser(), 0) >= (isExcess ? MAX_EXCESS_GUESSES : MAX_GUESSES))
-            return false;
+            return isProven(guess, nowMs);
+        remove(guess);
         (isExcess ? excessTimesMs : timesMs).put(guess, nowMs);
         byGuesser.merge(guess.guesser(), 1, Integer::sum);
         if (!isExcess)
@@ -93,18 +101,29 @@ final class PasswordGuesses {
         return true;
     }
 
+    /** Counts a guess beyond the limit as refused, unless it is the proven password and may still pass as such. */
+    private boolean isProven(Guess guess, long nowMs) {
+        ByteString right = proven.get(guess.guesser());
+        if (right == null || refusedByGuesser.getOrDefault(guess.guesser(), 0) >= MAX_REFUSED
+                || refusedTimesMs.size() >= MAX_REMEMBERED)
+            return false;
+        if (right.equals(guess.hash()))
+            return true;
+        if (refusedTimesMs.putIfAbsent(guess, nowMs) == null)
+            refusedByGuesser.merge(guess.guesser(), 1, Integer::sum);
+        return false;
+    }
+
     void onRight(Source source, String user, ByteString hash) {
         remove(new Guess(guesser(source, user), hash));
-        if (source.forwardedFor().isEmpty())
-            return;
-        known.addLast(Guesser.of(source.address(), source.forwardedFor(), user));
-        if (known.size() > MAX_KNOWN_CLIENTS)
-            known.removeFirst();
+        proven.putLast(Guesser.of(source.address(), source.forwardedFor(), user), hash);
+        if (proven.size() > MAX_KNOWN_CLIENTS)
+            proven.pollFirstEntry();
     }
 
     private Guesser guesser(Source source, String user) {
         Guesser named = Guesser.of(source.address(), source.forwardedFor(), user);
-        return source.forwardedFor().isEmpty() || known.contains(named) ? named
+        return source.forwardedFor().isEmpty() || proven.containsKey(named) ? named
                 : Guesser.of(source.address(), "", user);
     }
 
@@ -115,6 +134,8 @@ final class PasswordGuesses {
     }
 
     private void remove(Guess guess) {
+        if (refusedTimesMs.remove(guess) != null)
+            decrement(refusedByGuesser, guess.guesser());
         if (timesMs.remove(guess) != null)
             decrement(byAddress, guess.guesser().address());
         else if (excessTimesMs.remove(guess) == null)

@@ -80,4 +80,22 @@ class PasswordGuessesTest {
             guesses.onRight(from("192.0.2.1"), "ann", ByteString.copyFromUtf8("" + i));
         }
     }
+
+    @Test
+    void aProvenPasswordOutlastsALimitedNumberOfGuessesFromItsAddress() {
+        guesses.onRight(from("192.0.2.1"), "ann", ByteString.copyFromUtf8("right"));
+        int all = PasswordGuesses.MAX_GUESSES + PasswordGuesses.MAX_REFUSED;
+        for (int i = 0; i < all; i++) {
+            assertThat(guess("192.0.2.1", "right")).isTrue();
+            guesses.onRight(from("192.0.2.1"), "ann", ByteString.copyFromUtf8("right"));
+            assertThat(guess("192.0.2.1", i)).isEqualTo(i < PasswordGuesses.MAX_GUESSES);
+            assertThat(guess("192.0.2.1", i)).as("counts once").isEqualTo(i < PasswordGuesses.MAX_GUESSES);
+        }
+
+        assertThat(guess("192.0.2.1", "right")).isFalse();
+        clock.advanceMs(PasswordGuesses.WINDOW_MS);
+        for (int i = 0; i < 2 * PasswordGuesses.MAX_GUESSES; i++)
+            guess("192.0.2.1", i);
+        assertThat(guess("192.0.2.1", "right")).isTrue();
+    }
 }

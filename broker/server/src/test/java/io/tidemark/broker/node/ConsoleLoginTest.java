@@ -219,20 +219,21 @@ class ConsoleLoginTest {
     }
 
     @Test
-    void guessesLockOutNewLoginsOfThatUserAlone() throws Exception {
+    void guessesLockOutOnlyThePasswordsOfThatUserThatWereNotProven() throws Exception {
         logIn("eve", "right");
         for (int guess = 0; guess < 10; guess++)
             assertThat(logIn("eve", "wrong" + guess).statusCode()).isEqualTo(403);
-        assertThat(logIn("eve", "right").statusCode()).as("a proxy shares its connection among clients")
-                .isEqualTo(429);
+        assertThat(logIn("eve", "right").statusCode()).isEqualTo(303);
 
         assertThat(get("/subjects", "Authorization", basic("eve:other")).statusCode()).isEqualTo(429);
         try (HttpClient other = HttpClient.newHttpClient()) {
             HttpRequest right = HttpRequest.newBuilder(console.resolve("topics"))
                     .header("Authorization", basic("eve:right")).build();
-            assertThat(other.send(right, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(429);
+            assertThat(other.send(right, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(200);
         }
         assertThat(get("topics").statusCode()).isEqualTo(200);
+        setPassword("eve", "newer");
+        assertThat(logIn("eve", "newer").statusCode()).isEqualTo(429);
         assertThat(logIn("ann", "right").statusCode()).isEqualTo(303);
     }
 

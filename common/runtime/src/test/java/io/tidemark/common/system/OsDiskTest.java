@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -156,5 +157,20 @@ final class OsDiskTest {
 
     private static String mode(Path path) throws IOException {
         return Integer.toOctalString((Integer) Files.getAttribute(path, "unix:mode") & 07777);
+    }
+
+    @Test
+    void inASharedDirectoryTheEntriesAreClosedButNotWhatLinksPointAt(@TempDir Path elsewhere)
+            throws IOException {
+        Files.setAttribute(directory, "unix:mode", 0777);
+        Path partition = Files.setAttribute(Files.createDirectory(directory.resolve("orders-0")), "unix:mode",
+                02777);
+        Path file = Files.setAttribute(Files.createFile(directory.resolve("journal")), "unix:mode", 0644);
+        Files.createSymbolicLink(directory.resolve("link"), Files.setAttribute(elsewhere, "unix:mode", 0755));
+
+        OsDisk.INSTANCE.closeToOthers(directory);
+
+        assertThat(List.of(mode(directory), mode(partition), mode(file), mode(elsewhere)))
+                .containsExactly("777", "2770", "640", "755");
     }
 }

@@ -18,7 +18,7 @@ public final class PrivateDirectory {
             disk.closeToOthers(directory);
         } catch (IOException e) {
             LOG.warn(
-                    "Failed to close {} to other accounts, which may read older files in it; run chmod o= on it: {}",
+                    "Failed to close all of {} to other accounts, which may read older files in it; run chmod o= on it: {}",
                     directory, e.toString());
         }
     }

@@ -7,7 +7,6 @@ import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.service.BrokerService;
-import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.status.DisconnectPart;
@@ -16,6 +15,7 @@ import io.tidemark.common.status.NodeStatusRequest;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,7 +67,9 @@ public record DisconnectService(ClientNetwork network) implements BrokerService 
     private static boolean matches(DisconnectRequest request, OpenConnection connection) {
         return !(request.getPrincipal().isEmpty() && request.getAddress().isEmpty()
                 && request.getClientId().isEmpty())
-                && isUnsetOr(request.getPrincipal(), AccessSettings.plain(connection.principal()).toString())
+                // The command takes a name, and a plug-in may give its principals another type.
+                && isUnsetOr(request.getPrincipal(),
+                        KafkaPrincipal.USER_TYPE + ":" + connection.principal().getName())
                 && isUnsetOr(request.getAddress(), connection.remoteAddress().getHostAddress())
                 && isUnsetOr(request.getClientId(), connection.clientId());
     }

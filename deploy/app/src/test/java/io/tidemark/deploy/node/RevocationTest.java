@@ -8,6 +8,7 @@ import io.tidemark.broker.api.cluster.LogLevels;
 import io.tidemark.broker.node.Node;
 import io.tidemark.broker.node.NodeEnvironment;
 import io.tidemark.common.config.ConfigLoader;
+import io.tidemark.common.sasl.SampleLoginPlugins.UserDirectory;
 import io.tidemark.common.system.OsDisk;
 import io.tidemark.common.system.SystemClock;
 import io.tidemark.common.system.SystemRandomness;
@@ -26,6 +27,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.security.auth.AuthenticationContext;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -44,10 +48,23 @@ class RevocationTest {
     private int clientPort;
     private int adminPort;
     private int httpPort;
+    private int pluginPort;
     private Path password;
     private Node node;
 
     private record Outcome(int exitCode, String output) {}
+
+    /** Builds principals of another type than User. */
+    public static final class ServiceBuilder extends DefaultKafkaPrincipalBuilder {
+        public ServiceBuilder() {
+            super(null, null);
+        }
+
+        @Override
+        public KafkaPrincipal build(AuthenticationContext context) {
+            return new KafkaPrincipal("Service", super.build(context).getName());
+        }
+    }
 
     @BeforeAll
     void startNode(@TempDir Path root) throws Exception {
@@ -55,25 +72,35 @@ class RevocationTest {
         try (ServerSocket one = new ServerSocket(0);
                 ServerSocket two = new ServerSocket(0);
                 ServerSocket three = new ServerSocket(0);
-                ServerSocket four = new ServerSocket(0)) {
+                ServerSocket four = new ServerSocket(0);
+                ServerSocket five = new ServerSocket(0)) {
+            pluginPort = five.getLocalPort();
             clientPort = one.getLocalPort();
             adminPort = two.getLocalPort();
             httpPort = three.getLocalPort();
             controllerPort = four.getLocalPort();
         }
         password = Files.writeString(root.resolve("password"), "secret\n");
-        Path file = Files.writeString(root.resolve("server.properties"), """
-                controller.quorum.voters=1@127.0.0.1:%3$d
-                listeners=CLIENTS://127.0.0.1:%1$d,PLAINTEXT://127.0.0.1:%2$d,CONTROLLER://127.0.0.1:%3$d
-                listener.security.protocol.map=CLIENTS:SASL_PLAINTEXT,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
-                sasl.enabled.mechanisms=SCRAM-SHA-512,PLAIN
-                %5$s user_leaving="secret";
-                authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
-                super.users=User:ANONYMOUS
-                allow.everyone.if.no.acl.found=true
-                http.listener=http://:%4$d
-                http.records.enable=true
-                """.formatted(clientPort, adminPort, controllerPort, httpPort, PLAIN_USERS));
+        Path file = Files.writeString(root.resolve("server.properties"),
+                """
+                        controller.quorum.voters=1@127.0.0.1:%3$d
+                        listeners=CLIENTS://127.0.0.1:%1$d,PLAINTEXT://127.0.0.1:%2$d,CONTROLLER://127.0.0.1:%3$d,LDAP://127.0.0.1:%6$d
+                        listener.security.protocol.map=CLIENTS:SASL_PLAINTEXT,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,LDAP:SASL_PLAINTEXT
+                        listener.name.ldap.sasl.enabled.mechanisms=PLAIN
+                        listener.name.ldap.plain.sasl.server.callback.handler.class=%7$s
+                        listener.name.ldap.principal.builder.class=%8$s
+                        directory.password=secret
+                        http.security.listener.name=CLIENTS
+                        sasl.enabled.mechanisms=SCRAM-SHA-512,PLAIN
+                        %5$s user_leaving="secret";
+                        authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+                        super.users=User:ANONYMOUS
+                        allow.everyone.if.no.acl.found=true
+                        http.listener=http://:%4$d
+                        http.records.enable=true
+                        """
+                        .formatted(clientPort, adminPort, controllerPort, httpPort, PLAIN_USERS, pluginPort,
+                                UserDirectory.class.getName(), ServiceBuilder.class.getName()));
         node = new Node(new ConfigLoader(OsDisk.INSTANCE, root).load(file).config(),
                 new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, SystemRandomness.INSTANCE,
                         IllegalStateException::new, LogLevels.NONE, "1.0", new StopRequest()));
@@ -125,6 +152,19 @@ class RevocationTest {
             assertEnds(stream);
             assertThatThrownBy(() -> bob.listTopics().names().get())
                     .hasCauseInstanceOf(SaslAuthenticationException.class);
+        }
+    }
+
+    @Test
+    void aUserOfAPluginIsDisconnectedByItsName() throws Exception {
+        try (Admin billing = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + pluginPort,
+                "security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN", "sasl.jaas.config",
+                "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"billing\""
+                        + " password=\"secret\";"))) {
+            billing.listTopics().names().get();
+
+            assertThat(runOk("clients", "disconnect", "--user", "billing"))
+                    .matches("Closed [1-9] connections?\n");
         }
     }
 

@@ -145,7 +145,8 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
 
     @Override
     public void onDelta(ClusterDelta delta) {
-        if (delta.acls().isEmpty() || !(authorizer.configured() instanceof StandardAuthorizer standard))
+        if (!StandardAuthorizer.isAffectedBy(delta)
+                || !(authorizer.configured() instanceof StandardAuthorizer standard))
             return;
         authorizer = new DeadLetterRights(standard.after(delta), images);
         delta.acls().stream().map(delta.after().access().aclsById()::get).filter(Objects::nonNull)

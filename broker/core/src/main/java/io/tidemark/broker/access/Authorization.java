@@ -29,7 +29,7 @@ public interface Authorization extends RequestFilter {
         if (SecurityKeys.isAuthorizerPlugin(config.get(SecurityKeys.AUTHORIZER_CLASS_NAME)))
             throw new IllegalArgumentException("ACLs must not decide in place of the configured plug-in");
         return AccessSettings.of(config)
-                .map(settings -> StandardAuthorizer.of(settings, images.get().access()))
+                .map(settings -> StandardAuthorizer.of(settings, images.get()))
                 .<Authorization>map(authorizer -> new AccessControl(authorizer, images, new AuditLog(clock)))
                 .orElseGet(NoAuthorizer::new);
     }

@@ -72,7 +72,7 @@ public final class NoAuthorizer implements Authorization {
     @Override
     public void auditChange(KafkaPrincipal principal, InetAddress host, String request, String change) {}
 
-    /** Only warns, since a cluster switches its authorizers on one broker at a time. The next start is refused. */
+    /** Only warns, since the controllers let no ACLs in but those that are copied into a wholly open cluster. */
     @Override
     public void onDelta(ClusterDelta delta) {
         if (delta.before().access().acls().isEmpty() && !delta.after().access().acls().isEmpty())

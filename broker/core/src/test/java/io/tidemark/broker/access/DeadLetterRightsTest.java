@@ -39,7 +39,7 @@ class DeadLetterRightsTest {
 
     private AccessControl control(boolean allowsWithoutAcl) {
         return new AccessControl(
-                StandardAuthorizer.of(new AccessSettings(Set.of(), allowsWithoutAcl), image.access()),
+                StandardAuthorizer.of(new AccessSettings(Set.of(), allowsWithoutAcl), image),
                 () -> image, new AuditLog(SystemClock.INSTANCE));
     }
 

@@ -40,7 +40,7 @@ class TopicReadersTest {
             assertThat(old.areAmong(old)).isTrue();
             if (TopicReaders.of("a.new", image.access().acls(), isOpen).areAmong(old)) {
                 StandardAuthorizer authorizer = StandardAuthorizer.of(new AccessSettings(Set.of(), isOpen),
-                        image.access());
+                        image);
                 assertThat(readers(authorizer, "a.new")).isSubsetOf(readers(authorizer, "a.old"));
                 accepted++;
             }

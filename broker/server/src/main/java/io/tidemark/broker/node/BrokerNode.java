@@ -18,6 +18,7 @@ import io.tidemark.broker.placement.ShardPlacement;
 import io.tidemark.broker.recovery.RecoveryFiles;
 import io.tidemark.broker.replica.ControllerContact;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.access.BrokerAuthorizers;
 import io.tidemark.common.budget.MemoryBudgets;
 import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.config.ConfigException;
@@ -361,7 +362,8 @@ final class BrokerNode {
                 BrokerDescription.newIncarnation(environment.randomness()),
                 AdvertisedListeners.of(config, network.listeners()),
                 config.get(ListenerKeys.BROKER_RACK), ids, previousEpoch,
-                SyncedReplicas.of(synced.brokerEpoch(), synced.partitions()));
+                SyncedReplicas.of(synced.brokerEpoch(), synced.partitions()),
+                BrokerAuthorizers.featuresOf(config));
         ClientEnvironment on = new ClientEnvironment(shard(), newCalls(), environment.clock(),
                 environment.randomness(),
                 io,

@@ -1,6 +1,8 @@
 package io.tidemark.broker.node;
 
 import io.tidemark.broker.recovery.RecoveryFiles;
+import io.tidemark.common.access.BrokerAuthorizers;
+import io.tidemark.common.access.CopiedAclIds;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.SecurityKeys;
@@ -8,7 +10,6 @@ import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.system.IoReason;
-import io.tidemark.controller.decision.mirror.CopiedAcls;
 import io.tidemark.controller.storage.ImageFile;
 import io.tidemark.controller.storage.MalformedImageFile;
 import io.tidemark.replication.checkpoint.AtomicFile;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a node that has lost security settings from serving its data to everybody. The node stores its
  * {@link Protection protections} beside the data, one to a line, and compares them with its file at the next start. A
- * node with empty directories has only the cluster's ACLs to go by. Stateless; blocks.
+ * node with empty directories goes by the cluster's ACLs and the other brokers. Stateless; blocks.
  */
 public record SecurityGuard(NodeConfig config, Disk disk) {
     static final String FILE_NAME = ".tidemark_security";
@@ -56,10 +57,18 @@ public record SecurityGuard(NodeConfig config, Disk disk) {
                     ". Restore those settings")));
     }
 
-    /** A mirror may copy ACLs into an open cluster, and has a finding of its own for that. */
+    /**
+     * A mirror may copy ACLs into an open cluster, and has a finding of its own for that. A broker that has served
+     * before may lack what others have, since a cluster switches its authorizers on one at a time.
+     */
     void requireAuthorizerFor(ClusterImage image) throws ConfigException {
-        if (!allowsRemoval() && !hasAuthorizer() && CopiedAcls.uncopied(image).findAny().isPresent())
+        if (allowsRemoval() || hasAuthorizer())
+            return;
+        if (CopiedAclIds.uncopied(image).findAny().isPresent())
             throw refusal("The cluster has ACLs, but this broker would allow all requests. Set "
+                    + SecurityKeys.AUTHORIZER_CLASS_NAME);
+        if (BrokerAuthorizers.anyHasOne(image) && stored().isEmpty())
+            throw refusal("Other brokers have an authorizer, but this one would allow all requests. Set "
                     + SecurityKeys.AUTHORIZER_CLASS_NAME);
     }
 
@@ -90,7 +99,7 @@ public record SecurityGuard(NodeConfig config, Disk disk) {
 
     /** Without a stored list, the broker's last registration still shows the protocols of its listeners. */
     private List<Protection> earlier() {
-        List<String> stored = files().stream().flatMap(each -> read(each).stream()).toList();
+        List<String> stored = stored();
         if (!stored.isEmpty())
             return stored.stream().flatMap(String::lines).distinct()
                     .flatMap(line -> Protection.parse(line).stream()).toList();
@@ -100,6 +109,10 @@ public record SecurityGuard(NodeConfig config, Disk disk) {
                         .ofProtocol(each.getName(), SecurityProtocol.forName(each.getSecurityProtocol()))
                         .stream())
                 .toList();
+    }
+
+    private List<String> stored() {
+        return files().stream().flatMap(each -> read(each).stream()).toList();
     }
 
     private List<AtomicFile> files() {

@@ -8,6 +8,9 @@ import io.tidemark.broker.api.cluster.LogLevels;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.SecurityKeys;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.system.OsDisk;
 import io.tidemark.common.system.SystemClock;
 import io.tidemark.common.system.SystemRandomness;
@@ -128,6 +131,19 @@ class SecurityGuardTest {
         assertThatThrownBy(() -> run("", () -> {})).isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("has ACLs");
         assertThatCode(() -> run(REMOVAL, () -> {})).doesNotThrowAnyException();
+    }
+
+    @Test
+    void onlyABrokerThatHasServedBeforeMayLackTheAuthorizerOfOthers() throws Exception {
+        ClusterImage image = ClusterImage.EMPTY
+                .replay(Events.registeredWith(2, 20,
+                        "authorizer.class.name=" + SecurityKeys.STANDARD_AUTHORIZER));
+        assertThatThrownBy(() -> guard("").requireAuthorizerFor(image))
+                .hasMessageContaining("Other brokers have");
+        assertThatCode(() -> guard(REMOVAL).requireAuthorizerFor(image)).doesNotThrowAnyException();
+
+        store("");
+        assertThatCode(() -> guard("").requireAuthorizerFor(image)).doesNotThrowAnyException();
     }
 
     @Test

@@ -2,14 +2,18 @@ package io.tidemark.common.access;
 
 import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.AclAdded;
+import io.tidemark.common.metadata.record.UuidValues;
 import java.net.InetAddress;
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -25,6 +29,8 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
  * {@code allow.everyone.if.no.acl.found} is set.
  * </ol>
  *
+ * <p>Some ACLs that a mirror has copied count {@linkplain ConfinedAcls only for its topics}.
+ *
  * <p>A decision takes a few lookups, whatever the number of ACLs. A change of ACLs takes time proportional to the
  * number of ACLs of the principals that it affects; with {@code allow.everyone.if.no.acl.found}, of all ACLs.
  */
@@ -34,43 +40,60 @@ public final class StandardAuthorizer implements Authorizer {
     private final AccessSettings settings;
     private final Map<KafkaPrincipal, PrincipalAcls> byPrincipal;
     private final PrincipalAcls ofEverybody;
+    /** These are not in {@link #byPrincipal}. */
+    private final ConfinedAcls confined;
     /** The ACLs of all principals, if the settings require them. */
     private final PrincipalAcls all;
 
     private StandardAuthorizer(AccessSettings settings, Map<KafkaPrincipal, PrincipalAcls> byPrincipal,
-            PrincipalAcls all) {
+            ConfinedAcls confined, PrincipalAcls all) {
         this.settings = settings;
         this.byPrincipal = byPrincipal;
+        this.confined = confined;
         this.all = all;
         ofEverybody = byPrincipal.getOrDefault(EVERYBODY, PrincipalAcls.NONE);
     }
 
     /** Creates the authorizer for the ACLs of an image. */
-    public static StandardAuthorizer of(AccessSettings settings, AccessImage image) {
-        return new StandardAuthorizer(settings, Map.of(), PrincipalAcls.NONE).with(List.of(), image.acls());
+    public static StandardAuthorizer of(AccessSettings settings, ClusterImage image) {
+        return new StandardAuthorizer(settings, Map.of(), ConfinedAcls.NONE, PrincipalAcls.NONE).with(
+                List.of(),
+                List.copyOf(image.access().acls()), ConfinedAcls.of(image));
     }
 
-    /** Returns the authorizer after a change of the metadata; this one if no ACL changed. */
+    /** Returns whether a change of the metadata can change any decision. */
+    public static boolean isAffectedBy(ClusterDelta delta) {
+        return !delta.acls().isEmpty() || delta.mirrorsChanged();
+    }
+
+    /** Returns the authorizer after a change of the metadata; this one if that does not affect it. */
     public StandardAuthorizer after(ClusterDelta delta) {
-        return delta.acls().isEmpty() ? this
-                : with(changed(delta, delta.before().access()), changed(delta, delta.after().access()));
+        if (!isAffectedBy(delta))
+            return this;
+        ConfinedAcls next = ConfinedAcls.of(delta.after());
+        Set<Uuid> changed = new HashSet<>(delta.acls());
+        Stream.concat(confined.ids().stream(), next.ids().stream())
+                .filter(id -> confined.ids().contains(id) != next.ids().contains(id)).forEach(changed::add);
+        return with(find(changed, delta.before().access()), find(changed, delta.after().access()), next);
     }
 
-    private static List<AclAdded> changed(ClusterDelta delta, AccessImage image) {
-        return delta.acls().stream().map(image.aclsById()::get).filter(Objects::nonNull).toList();
+    private static List<AclAdded> find(Set<Uuid> ids, AccessImage image) {
+        return ids.stream().map(image.aclsById()::get).filter(Objects::nonNull).toList();
     }
 
-    private StandardAuthorizer with(Collection<AclAdded> removed, Collection<AclAdded> added) {
+    private StandardAuthorizer with(List<AclAdded> removed, List<AclAdded> added, ConfinedAcls next) {
+        List<AclAdded> free = added.stream()
+                .filter(each -> !next.ids().contains(UuidValues.toUuid(each.getId()))).toList();
         Map<KafkaPrincipal, PrincipalAcls> newest = new HashMap<>(byPrincipal);
-        AclChanges.byPrincipal(removed, added).forEach((principal, changes) -> {
+        AclChanges.byPrincipal(removed, free).forEach((principal, changes) -> {
             PrincipalAcls acls = newest.getOrDefault(principal, PrincipalAcls.NONE).with(changes);
             if (acls.isEmpty())
                 newest.remove(principal);
             else
                 newest.put(principal, acls);
         });
-        return new StandardAuthorizer(settings, newest, settings.allowsWithoutAcl()
-                ? all.with(new AclChanges(List.copyOf(removed), List.copyOf(added)))
+        return new StandardAuthorizer(settings, newest, next, settings.allowsWithoutAcl()
+                ? all.with(new AclChanges(removed, added))
                 : PrincipalAcls.NONE);
     }
 
@@ -78,12 +101,12 @@ public final class StandardAuthorizer implements Authorizer {
     public boolean isAllowed(KafkaPrincipal principal, InetAddress host, AclOperation operation,
             ResourceType type, String name) {
         KafkaPrincipal plain = AccessSettings.plain(principal);
-        return settings.superUsers().contains(plain) || isAllowed(aclsOf(plain), host, operation, type, name);
+        return settings.superUsers().contains(plain) || isAllowedByAcls(plain, host, operation, type, name);
     }
 
-    private boolean isAllowed(PrincipalAcls own, InetAddress host, AclOperation operation, ResourceType type,
-            String name) {
-        long found = own.find(type, name, host) | ofEverybody.find(type, name, host);
+    private boolean isAllowedByAcls(KafkaPrincipal principal, InetAddress host, AclOperation operation,
+            ResourceType type, String name) {
+        long found = find(principal, host, type, name);
         if (Permissions.isDenied(found, operation))
             return false;
         return Permissions.isAllowed(found, operation)
@@ -97,7 +120,7 @@ public final class StandardAuthorizer implements Authorizer {
         KafkaPrincipal plain = AccessSettings.plain(principal);
         if (settings.superUsers().contains(plain))
             return operations;
-        long found = aclsOf(plain).find(type, name, host) | ofEverybody.find(type, name, host);
+        long found = find(plain, host, type, name);
         boolean allowsOthers = settings.allowsWithoutAcl() && !all.matches(type, name);
         return operations & Permissions.allowed(found, allowsOthers);
     }
@@ -108,10 +131,19 @@ public final class StandardAuthorizer implements Authorizer {
         KafkaPrincipal plain = AccessSettings.plain(principal);
         if (settings.superUsers().contains(plain))
             return true;
-        PrincipalAcls own = aclsOf(plain);
-        return Stream.of(Stream.of(ResourceAcls.NO_NAME), own.examples(type), ofEverybody.examples(type))
+        return Stream
+                .of(Stream.of(ResourceAcls.NO_NAME), aclsOf(plain).examples(type), ofEverybody.examples(type),
+                        confined.names(type).stream())
                 .flatMap(names -> names)
-                .anyMatch(name -> isAllowed(own, host, operation, type, name));
+                .anyMatch(name -> isAllowedByAcls(plain, host, operation, type, name));
+    }
+
+    private long find(KafkaPrincipal principal, InetAddress host, ResourceType type, String name) {
+        long found = aclsOf(principal).find(type, name, host) | ofEverybody.find(type, name, host);
+        Map<KafkaPrincipal, PrincipalAcls> copied = confined.of(type, name);
+        return copied.isEmpty() ? found
+                : found | copied.getOrDefault(principal, PrincipalAcls.NONE).find(type, name, host)
+                        | copied.getOrDefault(EVERYBODY, PrincipalAcls.NONE).find(type, name, host);
     }
 
     private PrincipalAcls aclsOf(KafkaPrincipal principal) {

@@ -45,7 +45,7 @@ class StandardAuthorizerTest {
         Random random = new Random(seed);
         AccessSettings settings = seed % 2 == 0 ? STRICT : OPEN;
         ClusterImage image = ClusterImage.EMPTY;
-        StandardAuthorizer authorizer = StandardAuthorizer.of(settings, image.access());
+        StandardAuthorizer authorizer = StandardAuthorizer.of(settings, image);
         for (int step = 0; step < 60; step++) {
             ClusterDelta delta = image.replay(randomChanges(random, image), image.endOffset() + 1);
             image = delta.after();
@@ -158,7 +158,7 @@ class StandardAuthorizerTest {
         List<MetadataRecord> records = new ArrayList<>();
         for (AclAdded.Builder each : acls)
             records.add(Acls.added(each.build()));
-        return StandardAuthorizer.of(settings, ClusterImage.EMPTY.replay(records, 1).after().access());
+        return StandardAuthorizer.of(settings, ClusterImage.EMPTY.replay(records, 1).after());
     }
 
     private static KafkaPrincipal user(String name) {

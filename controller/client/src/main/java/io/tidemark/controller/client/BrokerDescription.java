@@ -22,9 +22,11 @@ import org.apache.kafka.common.message.BrokerRegistrationRequestData;
  * @param previousEpoch its broker epoch at the last clean shutdown; {@link #UNCLEAN_SHUTDOWN} if the last shutdown was
  *             not clean
  * @param synced the replicas that have lost nothing although it was not
+ * @param features what it supports
  */
 public record BrokerDescription(int nodeId, Uuid incarnationId, List<Listener> listeners,
-        Optional<String> rack, List<Uuid> logDirectories, long previousEpoch, SyncedReplicas synced) {
+        Optional<String> rack, List<Uuid> logDirectories, long previousEpoch, SyncedReplicas synced,
+        List<SupportedFeature> features) {
     /** The last shutdown was not clean, or the broker never ran. */
     public static final long UNCLEAN_SHUTDOWN = -1;
 
@@ -34,12 +36,14 @@ public record BrokerDescription(int nodeId, Uuid incarnationId, List<Listener> l
                     "invalid broker: node " + nodeId + ", incarnation " + incarnationId);
         listeners = List.copyOf(listeners);
         logDirectories = List.copyOf(logDirectories);
+        features = List.copyOf(features);
     }
 
-    /** Describes a broker without synced replicas. */
+    /** Describes a broker without synced replicas, and with the features that all brokers have. */
     public BrokerDescription(int nodeId, Uuid incarnationId, List<Listener> listeners, Optional<String> rack,
             List<Uuid> logDirectories, long previousEpoch) {
-        this(nodeId, incarnationId, listeners, rack, logDirectories, previousEpoch, SyncedReplicas.NONE);
+        this(nodeId, incarnationId, listeners, rack, logDirectories, previousEpoch, SyncedReplicas.NONE,
+                KnownFeatures.OF_BROKERS);
     }
 
     /** Generates the incarnation id of a new process; like Kafka's, its string form does not begin with a dash. */
@@ -65,7 +69,7 @@ public record BrokerDescription(int nodeId, Uuid incarnationId, List<Listener> l
                     .setHost(each.host())
                     .setPort(each.port())
                     .setSecurityProtocol(each.protocol().id));
-        for (SupportedFeature each : KnownFeatures.OF_BROKERS)
+        for (SupportedFeature each : features)
             request.features().add(new BrokerRegistrationRequestData.Feature()
                     .setName(each.getName())
                     .setMinSupportedVersion((short) each.getMinLevel())

@@ -156,7 +156,7 @@ public final class PeerAccess {
         if (image.clusterId().isEmpty())
             return new Verdict.TooEarly(
                     principal + " is not a super user, and this controller has no ACLs yet");
-        return decide(authorizer(image.access()), principal, host);
+        return decide(authorizer(image), principal, host);
     }
 
     private static Verdict decide(Authorizer by, KafkaPrincipal principal, InetAddress host) {
@@ -169,11 +169,12 @@ public final class PeerAccess {
     }
 
     @SuppressWarnings("ReferenceEquality") // Each change of ACLs creates another image of them.
-    private StandardAuthorizer authorizer(AccessImage newest) {
+    private StandardAuthorizer authorizer(ClusterImage image) {
+        AccessImage newest = image.access();
         StandardAuthorizer known = authorizer;
         if (known != null && acls == newest)
             return known;
-        StandardAuthorizer created = StandardAuthorizer.of(settings, newest);
+        StandardAuthorizer created = StandardAuthorizer.of(settings, image);
         authorizer = created;
         acls = newest;
         return created;

@@ -3,6 +3,8 @@ package io.tidemark.broker.mirror.sync;
 import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.access.AclValidation;
+import io.tidemark.common.access.BrokerAuthorizers;
+import io.tidemark.common.access.CopiedAclIds;
 import io.tidemark.common.access.StandardAcl;
 import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -42,7 +44,7 @@ record AccessSync(SyncRound round) {
     private static final String ALLOW_EVERYONE = SecurityKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND.name();
     private static final int QUOTAS_PER_CHANGE = 1_000;
 
-    /** Throws unless the source's ACLs are here afterwards. */
+    /** Throws unless the source's ACLs are here afterwards, and all brokers agree on whether they apply. */
     void copyAcls() {
         DescribeAclsResponseData response = round.source().anyBroker().call(
                 new DescribeAclsRequest.Builder(AclBindingFilter.ANY).build().data(),
@@ -68,13 +70,17 @@ record AccessSync(SyncRound round) {
         acls.removeIf(this::isOmitted);
         apply(acls, allowsWithoutAcl);
         listOwnAcls(acls);
+        if (!acls.isEmpty())
+            BrokerAuthorizers.missingOnSome(round.here().image()).ifPresent(why -> {
+                throw new SyncFailure("No topic is created. " + why);
+            });
     }
 
     private void apply(Set<AclAdded> source, boolean allowsWithoutAcl) {
         ClusterImage image = round.here().image();
         String mirror = round.source().mirror().getName();
-        Set<AclAdded> confined = new AclConfinement(image, round.source().mirror(), round.metadata())
-                .confine(source, round.findings());
+        Set<AclAdded> confined = new AclConfinement(image, round.source().mirror(), round.metadata(),
+                new SourceNames(round.source())::of).confine(source, round.findings());
         Set<AclAdded> acls = new DetachedTopics(image, mirror, round.metadata()).wantedAcls(confined,
                 CopiedAcls.copiedBy(image, mirror), allowsWithoutAcl, round.findings());
         if (differs(acls) && !round
@@ -96,7 +102,7 @@ record AccessSync(SyncRound round) {
     /** After a reversal these include the rights that were revoked while the other cluster served the clients. */
     private void listOwnAcls(Set<AclAdded> source) {
         Set<StandardAcl> copied = source.stream().map(StandardAcl::of).collect(Collectors.toSet());
-        CopiedAcls.uncopied(round.here().image()).filter(each -> !copied.contains(each))
+        CopiedAclIds.uncopied(round.here().image()).filter(each -> !copied.contains(each))
                 .forEach(each -> round.findings()
                         .note("acl", each.toString(),
                                 "It exists only here; remove it if the source has revoked it."));

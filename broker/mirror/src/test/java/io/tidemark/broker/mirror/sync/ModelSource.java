@@ -74,6 +74,8 @@ final class ModelSource implements SourceConnector {
     final Set<String> denied = new TreeSet<>();
     /** The topics that somebody may write to: names, {@code *}, or prefixes that end in a hyphen. */
     final Set<String> allowed = new TreeSet<>();
+    /** Likewise for other types of resources. */
+    final Map<ResourceType, String> allowedOthers = new TreeMap<>();
 
     /** The topics in the coordinator's transaction of producer 1. */
     final Set<String> inTransaction = new TreeSet<>();
@@ -220,8 +222,12 @@ final class ModelSource implements SourceConnector {
 
     private DescribeAclsResponseData acls() {
         return new DescribeAclsResponseData()
-                .setResources(Stream.concat(denied.stream().map(each -> acl(each, AclPermissionType.DENY)),
-                        allowed.stream().map(each -> acl(each, AclPermissionType.ALLOW))).toList());
+                .setResources(Stream.of(denied.stream().map(each -> acl(each, AclPermissionType.DENY)),
+                        allowed.stream().map(each -> acl(each, AclPermissionType.ALLOW)),
+                        allowedOthers.entrySet().stream()
+                                .map(each -> acl(each.getValue(), AclPermissionType.ALLOW)
+                                        .setResourceType(each.getKey().code())))
+                        .flatMap(each -> each).toList());
     }
 
     private static DescribeAclsResponseData.DescribeAclsResource acl(String topic,

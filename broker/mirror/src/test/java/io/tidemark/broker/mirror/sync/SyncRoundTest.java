@@ -2,22 +2,36 @@ package io.tidemark.broker.mirror.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.access.AccessSettings;
+import io.tidemark.common.access.Acls;
+import io.tidemark.common.access.StandardAuthorizer;
+import io.tidemark.common.config.key.SecurityKeys;
+import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorCreation;
+import io.tidemark.common.mirror.MirrorDeletion;
 import io.tidemark.common.mirror.MirrorFinding;
+import java.net.InetAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +111,104 @@ class SyncRoundTest {
         assertThat(aclNames()).containsExactly("*");
     }
 
+    @Test
+    void aCopiedAllowOpensNoLocalTopicEvenBeforeTheNextRound() {
+        source.allowed.addAll(List.of("*", "pay-", "pay-roll"));
+        AccessSettings settings = new AccessSettings(Set.of(), false);
+        StandardAuthorizer authorizer = StandardAuthorizer.of(settings, world.image);
+        ClusterImage before = world.image;
+        world.synchronize();
+        world.createHere("pay-roll");
+
+        authorizer = authorizer.after(ClusterDelta.between(before, world.image));
+        assertThat(writable(authorizer)).containsExactly("own", "shared");
+        assertThat(writable(StandardAuthorizer.of(settings, world.image))).containsExactly("own", "shared");
+
+        before = world.image;
+        world.promote("own");
+        assertThat(writable(authorizer.after(ClusterDelta.between(before, world.image))))
+                .contains("own-changelog");
+    }
+
+    private static List<String> writable(StandardAuthorizer authorizer) {
+        return Stream.of("own", "shared", "pay-roll", "own-changelog")
+                .filter(each -> authorizer.isAllowed(new KafkaPrincipal("User", "ann"),
+                        InetAddress.getLoopbackAddress(), AclOperation.WRITE, ResourceType.TOPIC, each))
+                .toList();
+    }
+
+    private void allowAllButTopics() {
+        source.allowedOthers.putAll(Map.of(ResourceType.GROUP, "*", ResourceType.TRANSACTIONAL_ID, "*",
+                ResourceType.CLUSTER, "kafka-cluster"));
+        assertThat(world.synchronize()).isEmpty();
+        assertThat(aclNames()).containsExactlyInAnyOrder("*", "*", "kafka-cluster");
+    }
+
+    @Test
+    void besideLocalTopicsOnlyTheSourcesGroupsAndTransactionalIdsAreOpened() {
+        allowAllButTopics();
+        source.commit("*", "own", 1);
+        source.commit("excluded", "own", 1);
+        world.createHere("payroll");
+
+        assertThat(world.synchronize()).hasSize(3).noneMatch(MirrorFinding::getBlocking);
+        assertThat(aclNames()).containsExactlyInAnyOrder("app", "writer");
+
+        world.promote("own");
+        source.offsets.clear();
+        world.synchronize();
+        assertThat(aclNames()).as("of a group that has moved").containsExactlyInAnyOrder("app", "writer");
+
+        source.allowedOthers.clear();
+        world.synchronize();
+        assertThat(aclNames()).isEmpty();
+    }
+
+    @Test
+    void aGroupThatALocalAclNamesIsNotOpened() {
+        source.allowedOthers.put(ResourceType.GROUP, "*");
+        world.commit(List.of(Acls.added(Acls.allow("User:bi", AclOperation.READ, "reports")
+                .setResourceType(ResourceType.GROUP.code()).build())));
+
+        world.synchronize();
+        assertThat(aclNames()).containsExactlyInAnyOrder("reports", "app");
+    }
+
+    @Test
+    void patternsOnGroupsStayForApplicationsThatHaveMoved() {
+        allowAllButTopics();
+        world.promote("own");
+        world.createHere("own-changelog");
+
+        world.synchronize();
+        assertThat(aclNames()).containsExactlyInAnyOrder("*", "*", "kafka-cluster");
+    }
+
+    @Test
+    void aMirrorThatIsGivenUpLeavesNoPatternBehind() {
+        source.allowed.addAll(List.of("*", "own"));
+        source.allowedOthers.put(ResourceType.CLUSTER, "kafka-cluster");
+        world.synchronize();
+        world.commit(List.of(
+                Events.record().setMirrorChanged(world.worker.mirror().toBuilder().setPaused(true)).build()));
+        List.of("own", "shared").forEach(world::delete);
+
+        assertThat(world.change(MirrorChange.newBuilder().setDelete(MirrorDeletion.getDefaultInstance()))
+                .getErrorMessage()).isEmpty();
+        assertThat(aclNames()).containsExactly("own");
+    }
+
+    @Test
+    void noTopicIsCopiedWhileOnlySomeBrokersEnforceItsAcls() {
+        world.commit(List.of(Events.registeredWith(8, 800),
+                Events.registeredWith(9, 900, "authorizer.class.name=" + SecurityKeys.STANDARD_AUTHORIZER)));
+        source.create("secret");
+        source.allowed.add("secret");
+
+        assertThat(blocking()).anyMatch(each -> each.contains("ignore the ACLs: 8."));
+        assertThat(world.image.topics().topic("secret")).isNull();
+    }
+
     @ParameterizedTest
     @CsvSource({"own|shared, '', own shared", ".*, x, own shared", "own|shop-.*, '', own shared shop-",
         "(own|shop-.*|a)b, '', own shared", "shop\\..*, '', own shared", ".*, '', * shop-"})
@@ -105,8 +217,10 @@ class SyncRoundTest {
         MirrorChanged mirror = world.worker.mirror().toBuilder().setTopics(topics).setExcludedTopics(excluded)
                 .build();
 
-        assertThat(new AclConfinement(world.image, mirror, new MetadataResponseData()).confine(acls,
-                new SyncFindings())).map(AclAdded::getResourceName)
+        assertThat(new AclConfinement(world.image, mirror, new MetadataResponseData(), _ -> new TreeSet<>())
+                .confine(acls,
+                        new SyncFindings()))
+                .map(AclAdded::getResourceName)
                 .containsExactlyInAnyOrder(expected.split(" "));
     }
 

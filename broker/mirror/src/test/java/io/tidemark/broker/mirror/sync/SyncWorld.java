@@ -172,7 +172,7 @@ final class SyncWorld implements OwnCluster.OwnCoordinators {
         return Objects.requireNonNull(image.topics().topic(name), name);
     }
 
-    private void commit(List<MetadataRecord> records) {
+    void commit(List<MetadataRecord> records) {
         image = image.replay(records, image.endOffset() + 1).after();
         afterEachChange.run();
         later(source.isFaulty && random.oneIn(4) ? 3_000 : 5, this::publish);

@@ -3,6 +3,8 @@ package io.tidemark.common.metadata.image;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
+import io.tidemark.common.access.BrokerAuthorizers;
+import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.metadata.record.BrokerAsyncTopicsChanged;
 import io.tidemark.common.metadata.record.BrokerFenced;
@@ -252,5 +254,11 @@ public final class Events {
                 .setMirroredTopicChanged(MirroredTopicChanged.newBuilder().setTopicId(UuidValues.of(topicId))
                         .setMirror(mirror).setEra(1).setPromoted(isPromoted))
                 .build();
+    }
+
+    /** Registers a broker with the features that these settings give it. */
+    public static MetadataRecord registeredWith(int id, long epoch, String... settings) {
+        return record().setBrokerRegistered(registration(id, epoch).clearFeatures()
+                .addAllFeatures(BrokerAuthorizers.featuresOf(NodeConfigs.of(settings)))).build();
     }
 }

@@ -1,6 +1,8 @@
 package io.tidemark.controller.decision.access;
 
 import io.tidemark.common.access.AclValidation;
+import io.tidemark.common.access.BrokerAuthorizers;
+import io.tidemark.common.access.CopiedAclIds;
 import io.tidemark.common.access.StandardAcl;
 import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -37,12 +39,13 @@ public final class CreateAcls implements Decision<CreateAclsRequestData, CreateA
     public ControllerResult<CreateAclsResponseData> decide(ClusterImage image, CreateAclsRequestData request,
             DecisionContext context) {
         Set<StandardAcl> existing = similarAcls(image.access(), request);
+        Optional<Refusal> unenforced = refuseUnenforced(image);
         Set<Uuid> ids = new HashSet<>();
         BoundedBatch batch = new BoundedBatch();
         CreateAclsResponseData response = new CreateAclsResponseData();
         for (AclCreation creation : request.creations()) {
             StandardAcl standardAcl = StandardAcl.of(creation);
-            Optional<Refusal> refusal = refuse(standardAcl);
+            Optional<Refusal> refusal = refuse(standardAcl).or(() -> unenforced);
             if (refusal.isEmpty() && !existing.contains(standardAcl)) {
                 if (batch.add(List.of(added(standardAcl, newId(image.access(), ids, context.randomness())))))
                     existing.add(standardAcl);
@@ -54,6 +57,15 @@ public final class CreateAcls implements Decision<CreateAclsRequestData, CreateA
                     .setErrorMessage(refusal.map(Refusal::why).orElse(null)));
         }
         return new ControllerResult<>(batch.records(), response);
+    }
+
+    /**
+     * Refuses a cluster's first ACL while a broker would ignore it. Afterwards no such broker starts, and the
+     * registration that its attempt leaves behind must not delay a Deny.
+     */
+    private static Optional<Refusal> refuseUnenforced(ClusterImage image) {
+        return BrokerAuthorizers.missing(image).filter(_ -> CopiedAclIds.uncopied(image).findAny().isEmpty())
+                .map(why -> new Refusal(Errors.SECURITY_DISABLED, why));
     }
 
     /** Returns the stored ACLs that have the principal and the resource name of a requested one. */

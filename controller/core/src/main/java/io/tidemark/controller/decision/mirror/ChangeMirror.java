@@ -132,6 +132,7 @@ public final class ChangeMirror {
 
     private Optional<Refusal> delete(MirrorChanged mirror) {
         return refuseReadOnlyTopics(mirror, "promote them, or pause the mirror and delete them.")
+                .or(() -> batch.add(CopiedAcls.abandoned(image, mirror)))
                 .or(() -> batch.add(List.of(MetadataRecord.newBuilder()
                         .setMirrorRemoved(MirrorRemoved.newBuilder().setName(mirror.getName())).build())));
     }

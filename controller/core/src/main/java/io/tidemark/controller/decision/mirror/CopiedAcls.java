@@ -1,32 +1,29 @@
 package io.tidemark.controller.decision.mirror;
 
+import io.tidemark.common.access.AclPatterns;
+import io.tidemark.common.access.CopiedAclIds;
 import io.tidemark.common.access.StandardAcl;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.AclRemoved;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.mirror.SourceAcls;
 import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.decision.access.CreateAcls;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 
-/**
- * Makes a mirror's ACLs those of its source. The first half of their ids is a hash of the mirror's name, and the second
- * one of the rule: this distinguishes them from local ACLs without any further state. Not thread-safe.
- */
+/** Makes a mirror's ACLs those of its source; {@link CopiedAclIds} tells them from others. Not thread-safe. */
 public final class CopiedAcls {
     private final MirrorBatch batch;
     private final String mirror;
@@ -38,13 +35,13 @@ public final class CopiedAcls {
     CopiedAcls(MirrorBatch batch, String mirror) {
         this.batch = batch;
         this.mirror = mirror;
-        mark = mark(mirror);
+        mark = CopiedAclIds.mark(mirror);
     }
 
     void apply(SourceAcls source) {
         Set<StandardAcl> wanted = valid(source);
         Set<StandardAcl> missing = new LinkedHashSet<>(wanted);
-        Set<Long> marks = marks(batch.image());
+        Set<Long> marks = CopiedAclIds.marks(batch.image());
         List<MetadataRecord> records = new ArrayList<>();
         for (AclAdded each : batch.image().access().acls()) {
             StandardAcl acl = StandardAcl.of(each);
@@ -53,8 +50,7 @@ public final class CopiedAcls {
             if (isOwn || !marks.contains(each.getId().getHigh()))
                 missing.remove(acl);
             if (isOwn && !wanted.contains(acl) && !namesPromoted(acl) && (allows(acl) || !lacksDeny))
-                records.add(MetadataRecord.newBuilder()
-                        .setAclRemoved(AclRemoved.newBuilder().setId(each.getId())).build());
+                records.add(removed(each));
         }
         missing.stream().filter(each -> !namesPromoted(each) && (!allows(each) || !lacksDeny))
                 .forEach(each -> records.add(CreateAcls.added(each, id(each))));
@@ -76,8 +72,8 @@ public final class CopiedAcls {
 
     /** Returns whether applying the source's ACLs would change nothing. */
     public static boolean isCurrent(ClusterImage image, String mirror, Set<StandardAcl> source) {
-        long own = mark(mirror);
-        Set<Long> marks = marks(image);
+        long own = CopiedAclIds.mark(mirror);
+        Set<Long> marks = CopiedAclIds.marks(image);
         Set<StandardAcl> present = image.access().acls().stream()
                 .filter(each -> each.getId().getHigh() == own
                         || (!marks.contains(each.getId().getHigh()) && source.contains(StandardAcl.of(each))))
@@ -87,20 +83,25 @@ public final class CopiedAcls {
 
     /** Returns the ACLs that a mirror has added, without their ids. */
     public static List<AclAdded> copiedBy(ClusterImage image, String mirror) {
-        long own = mark(mirror);
-        return image.access().acls().stream().filter(each -> each.getId().getHigh() == own)
-                .map(each -> each.toBuilder().clearId().build()).toList();
+        return CopiedAclIds.copiedBy(image, mirror).map(each -> each.toBuilder().clearId().build()).toList();
     }
 
-    /** Returns the ACLs that no present mirror has added, and so none removes. */
-    public static Stream<StandardAcl> uncopied(ClusterImage image) {
-        Set<Long> marks = marks(image);
-        return image.access().acls().stream().filter(each -> !marks.contains(each.getId().getHigh()))
-                .map(StandardAcl::of);
+    /**
+     * Returns the removals for a mirror that is deleted before any promotion. Its Allows on patterns and on the cluster
+     * would otherwise become local ones, and open whatever is created here later.
+     */
+    static List<MetadataRecord> abandoned(ClusterImage image, MirrorChanged mirror) {
+        if (mirror.getEnded() || !image.mirrors().topicsOf(mirror.getName()).isEmpty()
+                || !image.mirrors().movedTopics(mirror.getName()).isEmpty())
+            return List.of();
+        return CopiedAclIds.copiedBy(image, mirror.getName()).filter(each -> allows(StandardAcl.of(each)))
+                .filter(each -> AclPatterns.prefixOf(each).isPresent()
+                        || each.getResourceType() == ResourceType.CLUSTER.code())
+                .map(CopiedAcls::removed).toList();
     }
 
-    private static Set<Long> marks(ClusterImage image) {
-        return image.mirrors().byName().keySet().stream().map(CopiedAcls::mark).collect(Collectors.toSet());
+    private static MetadataRecord removed(AclAdded acl) {
+        return MetadataRecord.newBuilder().setAclRemoved(AclRemoved.newBuilder().setId(acl.getId())).build();
     }
 
     private Set<StandardAcl> valid(SourceAcls source) {
@@ -125,15 +126,6 @@ public final class CopiedAcls {
     }
 
     private Uuid id(StandardAcl acl) {
-        return new Uuid(mark, hash(CreateAcls.added(acl, Uuid.ZERO_UUID).toByteArray()));
-    }
-
-    private static long mark(String mirror) {
-        return hash(mirror.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static long hash(byte[] bytes) {
-        UUID digest = UUID.nameUUIDFromBytes(bytes);
-        return digest.getMostSignificantBits() ^ digest.getLeastSignificantBits();
+        return CopiedAclIds.of(mark, CreateAcls.added(acl, Uuid.ZERO_UUID).toByteArray());
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.mirror;
 
+import io.tidemark.common.access.BrokerAuthorizers;
 import io.tidemark.common.metadata.image.ConfigImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.ContradictingRecord;
@@ -48,7 +49,8 @@ record SettingsRestoration(MirrorBatch batch, DecisionContext context) {
             case CLIENT_QUOTA_CHANGED -> addUnless(hasQuota(record.getClientQuotaChanged()), record);
             case SCRAM_CREDENTIAL_CHANGED ->
                 addUnless(hasCredential(record.getScramCredentialChanged()), record);
-            case ACL_ADDED -> addUnless(hasAcl(record.getAclAdded()), record);
+            case ACL_ADDED -> BrokerAuthorizers.missingOnSome(batch.image()).flatMap(MirrorBatch::invalid)
+                    .or(() -> addUnless(hasAcl(record.getAclAdded()), record));
             case MIRROR_CHANGED -> addPaused(record.getMirrorChanged());
             case MOVED_TOPIC_CHANGED -> batch.add(List.of(record));
             default -> unsupported();

@@ -2,7 +2,9 @@ package io.tidemark.controller.decision.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.decision.ClusterImages;
 import io.tidemark.controller.decision.ControllerResult;
@@ -245,5 +247,23 @@ class AclsTest {
         ClusterImage after = ClusterImages.replayed(before, delete(before, named).records());
         assertThat(delete(after, named).records()).isEmpty();
         assertThat(create(after, rule("orders")).records()).hasSize(1);
+    }
+
+    @Test
+    void theFirstAclIsRefusedWhileABrokerWouldIgnoreItByOmission() {
+        ClusterImage mixed = ClusterImage.EMPTY.replay(Events.registeredWith(3, 30));
+        ControllerResult<CreateAclsResponseData> refused = create(mixed, rule("orders"));
+        assertThat(refused.records()).isEmpty();
+        assertThat(refused.response().results().getFirst().errorMessage()).contains("ignore the ACLs: 3.");
+
+        for (String setting : List.of("allow.security.removal=true",
+                "authorizer.class.name=" + SecurityKeys.STANDARD_AUTHORIZER))
+            assertThat(create(mixed.replay(Events.registeredWith(3, 31, setting)), rule("orders")).records())
+                    .hasSize(1);
+    }
+
+    @Test
+    void aBrokerThatWasRefusedAtItsStartDoesNotDelayFurtherAcls() {
+        assertThat(create(image.replay(Events.registeredWith(3, 30)), deny("secret")).records()).hasSize(1);
     }
 }

@@ -3,6 +3,8 @@ package io.tidemark.controller.decision.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.tidemark.common.access.Acls;
+import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
@@ -36,6 +38,7 @@ import io.tidemark.controller.decision.DecisionContext;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.acl.AclOperation;
 import org.junit.jupiter.api.Test;
 
 class ChangeBackupTest {
@@ -253,5 +256,19 @@ class ChangeBackupTest {
         image = image.replay(result.records(), image.endOffset() + 1).after();
         return result.response().getErrorMessage() + result.response().getFindingsList().stream()
                 .map(MirrorFinding::getMessage).collect(Collectors.joining());
+    }
+
+    @Test
+    void aclsAreRestoredIntoAnOpenClusterButNotIfOnlySomeBrokersHaveAnAuthorizer() {
+        MetadataRecord.Builder acl = Acls.added(Acls.allow("User:ann", AclOperation.READ, "orders").build())
+                .toBuilder();
+        ClusterImage open = image.replay(Events.registeredWith(8, 800));
+        image = open.replay(
+                Events.registeredWith(9, 900, "authorizer.class.name=" + SecurityKeys.STANDARD_AUTHORIZER));
+        assertThat(restore(acl)).contains("ignore the ACLs: 8.");
+
+        image = open;
+        assertThat(restore(acl)).isEmpty();
+        assertThat(image.access().acls()).hasSize(1);
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.controller.decision.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.access.CopiedAclIds;
 import io.tidemark.common.access.StandardAcl;
 import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -377,7 +378,7 @@ class ChangeMirrorTest {
         accept(acls(acl("User:local", true), acl("User:ann", true)));
         accept(apply());
         assertThat(principals()).containsExactly("User:ann", "User:local");
-        assertThat(CopiedAcls.uncopied(image).map(StandardAcl::principal)).containsExactly("User:local");
+        assertThat(CopiedAclIds.uncopied(image).map(StandardAcl::principal)).containsExactly("User:local");
         accept(acls());
         assertThat(principals()).containsExactly("User:local");
     }

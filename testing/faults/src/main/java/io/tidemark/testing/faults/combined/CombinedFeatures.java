@@ -62,6 +62,8 @@ public final class CombinedFeatures implements AutoCloseable {
         UserRights.addUsers(cluster);
         UserRights.addUsers(peer.endpoint());
         UserRights.addAclsAndQuotas(cluster);
+        // The copied ACLs do not open the topic that the peer has of its own.
+        UserRights.addAclsAndQuotas(peer.endpoint());
         UUID schema = registerSchema(FaultTopics.MIRRORED);
         for (NewTopic each : outbound.topics())
             registerSchema(each.name());

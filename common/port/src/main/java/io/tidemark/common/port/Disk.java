@@ -106,7 +106,7 @@ public interface Disk {
     /**
      * Takes all permissions for a directory from accounts other than its owner and group. That covers what an earlier
      * release or a copy has left in it; files that this disk creates give those accounts none anyway. Does nothing
-     * if the directory is missing. One that everybody may write to is shared on purpose, like /tmp. There, and in one
+     * if the directory is missing, or shared on purpose like /tmp. In any other that everybody may write to, and in one
      * whose permissions cannot be changed, it closes the entries that this process's account owns instead.
      */
     default void closeToOthers(Path directory) throws IOException {}

@@ -43,7 +43,9 @@ final class FileModes {
             return;
         int mode = (Integer) Files.getAttribute(directory, MODE);
         if ((mode & OTHERS_WRITE) != 0) {
-            closeEntries(directory);
+            // A directory like /tmp also has files of this account that are not the node's.
+            if ((mode & STICKY) == 0)
+                closeEntries(directory);
             return;
         }
         try {

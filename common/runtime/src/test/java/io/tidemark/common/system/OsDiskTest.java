@@ -173,4 +173,14 @@ final class OsDiskTest {
         assertThat(List.of(mode(directory), mode(partition), mode(file), mode(elsewhere)))
                 .containsExactly("777", "2770", "640", "755");
     }
+
+    @Test
+    void theOtherFilesInADirectoryLikeTmpKeepTheirModes() throws IOException {
+        Files.setAttribute(directory, "unix:mode", 01777);
+        Path file = Files.setAttribute(Files.createFile(directory.resolve("notes")), "unix:mode", 0644);
+
+        OsDisk.INSTANCE.closeToOthers(directory);
+
+        assertThat(mode(file)).isEqualTo("644");
+    }
 }

@@ -12,6 +12,7 @@ import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SavedOffsets;
 import io.tidemark.broker.coordinator.CoordinatorRuntime;
 import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.group.share.ShareGroups;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.replication.objectstore.DamagedObjectException;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -43,6 +45,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** Commits the saved offsets of the groups that this broker coordinates. Used once, by the thread of its job. */
 final class OffsetLoader {
     private static final int MAX_IN_FLIGHT = 64;
+    private static final int MAX_NAMED_GROUPS = 10;
 
     private record PendingCommit(String group, CompletableFuture<Errors> outcome) {}
 
@@ -91,6 +94,30 @@ final class OffsetLoader {
                 .build();
     }
 
+    /** Returns the share groups of this broker for which {@link #load} would fail because of their members. */
+    StepResult check(RestorePoint point, RestoreStep step) throws IOException {
+        Set<String> subscribed = new TreeSet<>();
+        new IntactBlocks(context.reader(point.getHistory())).forEach(BlockKind.OFFSETS,
+                point.getOffsetsList(),
+                SavedOffsets.parser(), saved -> {
+                    String topic = step.getNamesBySavedIdMap().get(saved.getTopicId());
+                    if (saved.getShare() && topic != null && subscribed.size() < MAX_NAMED_GROUPS
+                            && isSubscribed(saved.getGroup(), topic))
+                        subscribed.add(saved.getGroup());
+                });
+        return StepResult.newBuilder().addAllSubscribedGroups(subscribed).build();
+    }
+
+    /** Returns false for the group of another broker. */
+    private boolean isSubscribed(String group, String topic) throws IOException {
+        job.checkCancelled();
+        CompletableFuture<Boolean> result = new CompletableFuture<>();
+        groups.<Boolean>submit(group,
+                (_, step, done) -> done.accept(ShareGroups.isSubscribed(group, topic, step)),
+                _ -> false, result::complete);
+        return BackupJob.await(result);
+    }
+
     private static Map<PartitionId, Long> ends(IntactBlocks blocks, RestorePoint point, LogLimits limits)
             throws IOException {
         Map<PartitionId, Long> ends = new HashMap<>();
@@ -120,7 +147,7 @@ final class OffsetLoader {
             if (!context.image().mirrors().isBeingRestored(topic.id()))
                 done.accept(Errors.NONE);
             else if (saved.getShare())
-                machine.shares().alterOffsets(shareRequest(saved, topic),
+                machine.shares().restoreOffsets(shareRequest(saved, topic),
                         response -> done.accept(errorOf(response)), step);
             else
                 machine.offsets().commits().restore(commitRequest(saved, topic),

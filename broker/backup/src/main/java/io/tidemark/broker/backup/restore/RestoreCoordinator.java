@@ -4,12 +4,15 @@ import io.tidemark.broker.backup.job.BackupContext;
 import io.tidemark.broker.backup.job.BackupJob;
 import io.tidemark.broker.backup.job.BrokerSteps;
 import io.tidemark.broker.backup.job.DiskReport;
+import io.tidemark.broker.backup.job.RestoreStep;
 import io.tidemark.broker.backup.store.BackupKeys;
+import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.status.BackupRequest;
 import io.tidemark.common.status.BackupResponse;
 import io.tidemark.common.status.RestoreArguments;
 import io.tidemark.common.status.UnfinishedRestores;
@@ -47,6 +50,8 @@ public final class RestoreCoordinator {
         RestorePlan plan = new RestorePlanner(context, arguments, outcome, job).plan(image);
         List<MetadataRecord> settings = readSettings(plan, arguments, image, outcome);
         checkBrokers(plan, arguments, outcome);
+        if (!arguments.getSkipOffsets())
+            checkGroups(plan, outcome, job);
         if (arguments.getDryRun())
             return outcome.toResponse(plan);
         runningTopics = plan.unfinished().stream().map(PlannedTopic::name)
@@ -103,6 +108,31 @@ public final class RestoreCoordinator {
         }
         new SpaceForecast(plan.unfinished(), image, disks)
                 .requireRoom("The restore does not fit, and has changed nothing.");
+    }
+
+    /** Checks that no share group would read a topic before it has its offsets there. */
+    private void checkGroups(RestorePlan plan, RestoreOutcome outcome, BackupJob job) throws IOException {
+        if (plan.unfinished().isEmpty() || plan.point().getOffsetsCount() == 0)
+            return;
+        RestoreStep.Builder step = RestoreStep.newBuilder().setPhase(RestoreStep.Phase.CHECK_GROUPS)
+                .setPoint(PointName.of(plan.point()).toString());
+        plan.unfinished().forEach(each -> step.putNamesBySavedId(each.savedId().toString(), each.name()));
+        List<String> subscribed;
+        try {
+            subscribed = steps
+                    .run(job, BackupRequest.newBuilder().setRestoreStep(step.build().toByteString()))
+                    .getSubscribedGroupsList();
+        } catch (IOException e) {
+            job.checkCancelled();
+            outcome.warn("The members of share groups are not checked. " + e.getMessage());
+            return;
+        }
+        if (!subscribed.isEmpty())
+            throw new IOException(
+                    "Members of these share groups subscribe to a topic of the restore, which has"
+                            + " changed nothing: " + RestorePlan.listOf(subscribed)
+                            + ". Stop them, choose another name with"
+                            + " --as, or restore the records without any offsets with --skip-offsets.");
     }
 
     /** On any thread. */

@@ -45,6 +45,7 @@ public record RestoreParticipant(BackupContext context, GroupCoordinators groups
         return switch (step.getPhase()) {
             case LOAD_RECORDS -> loadRecords(point, step, targets, job);
             case COMMIT_OFFSETS -> new OffsetLoader(context, groups, job).load(point, step, targets, image);
+            case CHECK_GROUPS -> new OffsetLoader(context, groups, job).check(point, step);
             case PHASE_UNSPECIFIED, UNRECOGNIZED ->
                 throw new IOException("It lacks a phase of the restore: upgrade all nodes.");
         };

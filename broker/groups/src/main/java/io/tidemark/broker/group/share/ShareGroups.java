@@ -146,11 +146,37 @@ public final class ShareGroups {
     public void alterOffsets(AlterShareGroupOffsetsRequestData request,
             Consumer<AlterShareGroupOffsetsResponseData> callback,
             CoordinatorStep<GroupsState, GroupRecord> step) {
+        alter(request, offsets.hasMembers(request.groupId(), step), callback, step);
+    }
+
+    /** As {@link #alterOffsets}, for the offsets of a restore point. The group may have members that read other topics. */
+    public void restoreOffsets(AlterShareGroupOffsetsRequestData request,
+            Consumer<AlterShareGroupOffsetsResponseData> callback,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        alter(request,
+                request.topics().stream()
+                        .anyMatch(each -> isSubscribed(request.groupId(), each.topicName(), step)),
+                callback, step);
+    }
+
+    /** Returns whether a member of a share group subscribes to a topic, which need not exist. */
+    public static boolean isSubscribed(String groupId, String topic,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
+        StoredShareGroup group = step.newest().shareGroup(groupId);
+        return group != null
+                && group.members().values().stream().anyMatch(each -> each.topics().contains(topic));
+    }
+
+    private void alter(AlterShareGroupOffsetsRequestData request, boolean hasReaders,
+            Consumer<AlterShareGroupOffsetsResponseData> callback,
+            CoordinatorStep<GroupsState, GroupRecord> step) {
         GroupRefusal refusal = FieldWriter.fits(request.groupId()) ? otherKind(request.groupId(), step)
                 : new GroupRefusal(Errors.INVALID_GROUP_ID, "GroupId is too long.");
         if (refusal == null && !step.newest().exists(request.groupId())
                 && !budgets.admitsToGroup(GroupSizes.ofEmptyGroup(request.groupId()), false))
             refusal = GroupRefusal.overBudget();
+        if (refusal == null && hasReaders)
+            refusal = new GroupRefusal(Errors.NON_EMPTY_GROUP, Errors.NON_EMPTY_GROUP.message());
         if (refusal == null)
             offsetRequests.alter(request, callback, step);
         else

@@ -23,8 +23,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Changes what a share group without members has read: sets its offsets, deletes them, or deletes the group with all
- * that is stored for it.
+ * Changes what a share group has read: sets its offsets, deletes them, or deletes the group with all that is stored for it.
  */
 final class ShareOffsets {
     /**
@@ -52,9 +51,14 @@ final class ShareOffsets {
         this.jobs = jobs;
     }
 
-    /** Returns why the offsets of a group cannot be changed now; NONE if they can. */
-    private Errors check(String groupId, StoredShareGroup group) {
-        if (!group.members().isEmpty() || sessions.count(groupId) > 0)
+    boolean hasMembers(String groupId, CoordinatorStep<GroupsState, GroupRecord> step) {
+        StoredShareGroup group = step.newest().shareGroup(groupId);
+        return (group != null && !group.members().isEmpty()) || sessions.count(groupId) > 0;
+    }
+
+    /** Returns why the offsets of a group cannot be deleted now; NONE if they can. */
+    private Errors check(String groupId, CoordinatorStep<GroupsState, GroupRecord> step) {
+        if (hasMembers(groupId, step))
             return Errors.NON_EMPTY_GROUP;
         // Clients repeat the request after a pause.
         return jobs.isRunning(groupId) ? Errors.COORDINATOR_LOAD_IN_PROGRESS : Errors.NONE;
@@ -63,15 +67,14 @@ final class ShareOffsets {
     /**
      * Sets the offsets at which a group begins to read; creates the group if there is none.
      *
-     * @param offsets by partition; the partitions exist
+     * @param offsets by partition; the partitions exist, and no member reads them
      */
     void alter(String groupId, Map<SharePartitionId, Long> offsets, Consumer<Result> callback,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         StoredShareGroup known = step.newest().shareGroup(groupId);
         StoredShareGroup group = Objects.requireNonNullElse(known, StoredShareGroup.NOTHING);
-        Errors error = check(groupId, group);
-        if (error == Errors.NONE && !group.states().deleting().isEmpty())
-            error = Errors.COORDINATOR_LOAD_IN_PROGRESS;
+        Errors error = jobs.isRunning(groupId) || !group.states().deleting().isEmpty()
+                ? Errors.COORDINATOR_LOAD_IN_PROGRESS : Errors.NONE;
         if (error != Errors.NONE || offsets.isEmpty()) {
             callback.accept(Result.refused(error));
             return;
@@ -133,7 +136,7 @@ final class ShareOffsets {
             CoordinatorStep<GroupsState, GroupRecord> step) {
         StoredShareGroup group = Objects.requireNonNullElse(step.newest().shareGroup(groupId),
                 StoredShareGroup.NOTHING);
-        Errors error = check(groupId, group);
+        Errors error = check(groupId, step);
         if (error != Errors.NONE || topicIds.isEmpty()) {
             callback.accept(Result.refused(error));
             return;
@@ -158,7 +161,7 @@ final class ShareOffsets {
     void deleteGroup(String groupId, Consumer<Errors> callback,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         StoredShareGroup group = Objects.requireNonNull(step.newest().shareGroup(groupId));
-        Errors error = check(groupId, group);
+        Errors error = check(groupId, step);
         if (error != Errors.NONE) {
             callback.accept(error);
             return;

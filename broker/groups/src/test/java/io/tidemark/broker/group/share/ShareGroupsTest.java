@@ -170,6 +170,33 @@ class ShareGroupsTest {
         assertThat(response.errorCode()).isEqualTo(Errors.INVALID_GROUP_ID.code());
     }
 
+    private Errors setOffset(String topic, boolean isRestore) {
+        AlterShareGroupOffsetsRequestData request = new AlterShareGroupOffsetsRequestData().setGroupId(GROUP);
+        request.topics().add(new AlterShareGroupOffsetsRequestTopic().setTopicName(topic)
+                .setPartitions(List.of(new AlterShareGroupOffsetsRequestPartition().setStartOffset(7))));
+        AlterShareGroupOffsetsResponseData response = fixture.ask((callback, step) -> {
+            if (isRestore)
+                fixture.groups.shares().restoreOffsets(request, callback, step);
+            else
+                fixture.groups.shares().alterOffsets(request, callback, step);
+        });
+        return Errors.forCode(response.errorCode());
+    }
+
+    @Test
+    void aRestoreSetsTheOffsetsOfATopicThatNoMemberReads() {
+        begin(1);
+        fixture.topic("b", 1);
+        assertThat(setOffset("b", false)).isEqualTo(Errors.NON_EMPTY_GROUP);
+        assertThat(setOffset("a", true)).isEqualTo(Errors.NON_EMPTY_GROUP);
+        assertThat(setOffset("b", true)).isEqualTo(Errors.NONE);
+        assertThat(fixture.error(staying("one", 3))).isEqualTo(Errors.NONE);
+
+        fixture.send(joining("two", "b"));
+        assertThat(startOffset("b", 0)).isEqualTo(7);
+        assertThat(startOffset("a", 0)).isEqualTo(ShareState.UNDECIDED);
+    }
+
     // ---- members
 
     @Test

@@ -81,6 +81,8 @@ public final class ContainerNode {
 
     /** Checks the node's directories, and formats new ones for the cluster id in the variables. */
     public void prepare(NodeConfig config) throws CommandException, IOException {
+        new MountSources(temporaryFolder(), environment.getOrDefault("HOSTNAME", "") + " " + config.nodeId(),
+                data.mounts()).check(KafkaStorage.directories(config));
         requireWritable(config.metadataLogDir());
         requireWritable(config.metadataLogDir().resolve(LogDirectory.LOCK_FILE));
         requireWritable(config.metadataLogDir().resolve(SegmentLogStorage.DIRECTORY_NAME));
@@ -91,6 +93,10 @@ public final class ContainerNode {
             KafkaStorage.formatNew(config, clusterId);
         if (configures && bitnami.areUsed())
             new BitnamiStorage(config, bitnami.clusterId()).prepare();
+    }
+
+    private static Path temporaryFolder() {
+        return Path.of(Files.isWritable(Path.of("/tmp")) ? "/tmp" : "/dev/shm");
     }
 
     /** Volumes that were prepared for Kafka's images belong to the user 1000 or 1001. */
@@ -112,8 +118,7 @@ public final class ContainerNode {
                     new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
                     new KnownHosts(config, "127.0.0.1"), MonitoringServer.LIMITS, List::of, notReadyBecause,
                     SystemClock.INSTANCE);
-            Path directory = Path.of(Files.isWritable(Path.of("/tmp")) ? "/tmp" : "/dev/shm");
-            Files.writeString(directory.resolve(PORT_FILE), server.port() + "\n");
+            Files.writeString(temporaryFolder().resolve(PORT_FILE), server.port() + "\n");
         } catch (IOException e) {
             LOG.warn("Failed to set up the container's health check, which will ask port 9092: {}",
                     e.toString());

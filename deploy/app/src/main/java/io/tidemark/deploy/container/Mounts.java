@@ -6,11 +6,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The file systems of a container, and whether they outlast it. */
-record Mounts(Map<Path, Boolean> isKeptByMountPoint) {
+record Mounts(Map<Path, Mount> byMountPoint) {
+    /** @param source the path of the mounted folder within its file system */
+    record Mount(String source, boolean isKept) {}
+
     /** An anonymous volume has a random name, so the next container gets another one. An emptyDir ends with its pod. */
     private static final Pattern TEMPORARY_SOURCE = Pattern
             .compile("/volumes/[0-9a-f]{64}(/_data)?$|/kubernetes\\.io~empty-dir/");
@@ -23,31 +27,37 @@ record Mounts(Map<Path, Boolean> isKeptByMountPoint) {
 
     /** Parses the format of Linux's {@code mountinfo}. */
     static Mounts parse(String text) {
-        Map<Path, Boolean> mounts = new HashMap<>();
+        Map<Path, Mount> mounts = new HashMap<>();
         text.lines().forEach(line -> {
             String[] fields = line.split(" ", -1);
             String mountPoint = fields[MOUNT_POINT_FIELD].replace("\\040", " ");
-            mounts.put(Path.of(mountPoint), !mountPoint.equals("/") && !line.contains(" - tmpfs ")
-                    && !TEMPORARY_SOURCE.matcher(fields[SOURCE_FIELD]).find());
+            mounts.put(Path.of(mountPoint),
+                    new Mount(fields[SOURCE_FIELD], !mountPoint.equals("/") && !line.contains(" - tmpfs ")
+                            && !TEMPORARY_SOURCE.matcher(fields[SOURCE_FIELD]).find()));
         });
         return new Mounts(mounts);
     }
 
     /** Whether the next container finds what this one writes to a directory. */
     boolean keeps(Path directory) {
+        return keptSourceOf(directory).isPresent();
+    }
+
+    /** Returns the source of the mount that a directory is on; nothing if that ends with the container. */
+    Optional<String> keptSourceOf(Path directory) {
         for (Path each = directory.toAbsolutePath().normalize(); each != null; each = each.getParent()) {
-            Boolean isKept = isKeptByMountPoint.get(each);
-            if (isKept != null)
-                return isKept;
+            Mount mount = byMountPoint.get(each);
+            if (mount != null)
+                return mount.isKept ? Optional.of(mount.source) : Optional.empty();
         }
-        return false;
+        return Optional.empty();
     }
 
     Stream<Path> mountPoints() {
-        return isKeptByMountPoint.keySet().stream().sorted();
+        return byMountPoint.keySet().stream().sorted();
     }
 
     boolean isMountPoint(Path directory) {
-        return isKeptByMountPoint.containsKey(directory);
+        return byMountPoint.containsKey(directory);
     }
 }

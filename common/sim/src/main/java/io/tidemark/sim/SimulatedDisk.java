@@ -5,6 +5,7 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.FileIdentity;
 import io.tidemark.common.port.ForwardingDiskFile;
+import io.tidemark.common.port.HardwareIdentity;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.sim.SimulatedNamespace.Binding;
 import io.tidemark.sim.SimulatedNamespace.Name;
@@ -50,6 +51,7 @@ public final class SimulatedDisk implements Disk {
     private int incarnation;
     private int boots;
     private int mounts;
+    private HardwareIdentity hardware = HardwareIdentity.UNKNOWN;
     private boolean hasMountId = true;
 
     public SimulatedDisk(long seed) {
@@ -135,6 +137,16 @@ public final class SimulatedDisk implements Disk {
     @Override
     public synchronized String mountId(Path path) {
         return hasMountId ? Integer.toString(mounts) : "";
+    }
+
+    @Override
+    public synchronized HardwareIdentity hardware(Path path) {
+        return hardware;
+    }
+
+    /** Puts this file system on other hardware, as restoring a snapshot or attaching its volume elsewhere does. */
+    public synchronized void moveTo(HardwareIdentity other) {
+        hardware = other;
     }
 
     /** Makes this a file system whose mounts cannot be told apart. */

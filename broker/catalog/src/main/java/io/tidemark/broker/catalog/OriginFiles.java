@@ -1,8 +1,11 @@
 package io.tidemark.broker.catalog;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.FileIdentity;
+import io.tidemark.common.port.HardwareIdentity;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.objectstore.DamagedObjectException;
@@ -19,8 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Detects that a broker runs on a copy of its log directories. Each has a file that records its own {@link FileIdentity}: a
- * copy of the files has another one, and a snapshot that is mounted beside the original has another path. Addresses are no
- * evidence, since all of them may change while the disks stay the same. Blocks.
+ * copy of the files has another one, a snapshot that is mounted beside the original has another path, and a machine image
+ * has another {@link HardwareIdentity}. Host names and IP addresses are no evidence, since all of them may change while the
+ * disks stay the same. Blocks.
  */
 record OriginFiles(Disk disk, List<Path> directories, String name) {
     static final String NAME = "remote-storage.origin";
@@ -34,16 +38,27 @@ record OriginFiles(Disk disk, List<Path> directories, String name) {
      */
     private static final long BACKDATING_MS = Duration.ofMinutes(1).toMillis();
 
-    private record Origin(int format, FileIdentity file) {}
+    /** Releases up to 1.2.0 have recorded no hardware. */
+    private record Origin(int format, FileIdentity file,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> disks,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> networkCards) {
+        HardwareIdentity hardware() {
+            return new HardwareIdentity(disks, networkCards);
+        }
+    }
 
     /** What a file says, and what it is now. */
-    private record Found(FileIdentity recorded, FileIdentity actual) {
+    private record Found(Origin recorded, Origin actual) {
         /** @param paths those of all directories, which may have swapped their mount points */
         Optional<String> difference(List<String> paths) {
-            if (!paths.contains(recorded.directory()))
-                return Optional.of(actual.directory() + " was " + recorded.directory());
-            return actual.isSameFileAs(recorded) ? Optional.empty()
-                    : Optional.of("the files in " + actual.directory() + " have been copied or restored");
+            String directory = actual.file.directory();
+            if (!paths.contains(recorded.file.directory()))
+                return Optional.of(directory + " was " + recorded.file.directory());
+            if (!actual.file.isSameFileAs(recorded.file))
+                return Optional.of("the files in " + directory + " have been copied or restored");
+            return actual.hardware().differsFrom(recorded.hardware())
+                    ? Optional.of(directory + " is on another disk or machine")
+                    : Optional.empty();
         }
     }
 
@@ -88,7 +103,7 @@ record OriginFiles(Disk disk, List<Path> directories, String name) {
         }
         if (failures.size() == directories.size())
             throw new IOException("Failed to read " + name + ": " + failures.getFirst(), failures.getFirst());
-        List<String> paths = found.stream().map(each -> each.actual.directory()).toList();
+        List<String> paths = found.stream().map(each -> each.actual.file.directory()).toList();
         for (Found each : found) {
             Optional<String> difference = each.difference(paths);
             if (difference.isEmpty())
@@ -103,8 +118,13 @@ record OriginFiles(Disk disk, List<Path> directories, String name) {
         ByteBuffer content = new AtomicFile(disk, path).read(MAX_BYTES);
         if (content == null)
             return Optional.empty();
-        return Optional.of(new Found(JsonObject.decode(path.toString(), content, Origin.class).file,
-                disk.identity(path)));
+        return Optional
+                .of(new Found(JsonObject.decode(path.toString(), content, Origin.class), originOf(path)));
+    }
+
+    private Origin originOf(Path file) throws IOException {
+        HardwareIdentity hardware = disk.hardware(file);
+        return new Origin(JsonObject.FORMAT, disk.identity(file), hardware.disks(), hardware.networkCards());
     }
 
     /** Records the directories as the original. A disk that is full or has failed keeps what it has. */
@@ -125,7 +145,7 @@ record OriginFiles(Disk disk, List<Path> directories, String name) {
         try (DiskFile file = disk.open(temporary, Disk.Mode.APPEND)) {
             long modifiedMs = disk.modifiedMs(temporary) - BACKDATING_MS;
             disk.setModifiedMs(temporary, modifiedMs);
-            file.append(JsonObject.encode(new Origin(JsonObject.FORMAT, disk.identity(temporary))));
+            file.append(JsonObject.encode(originOf(temporary)));
             file.force();
             disk.setModifiedMs(temporary, modifiedMs);
         }

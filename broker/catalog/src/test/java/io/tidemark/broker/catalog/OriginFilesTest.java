@@ -3,9 +3,12 @@ package io.tidemark.broker.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.FileIdentity;
+import io.tidemark.common.port.HardwareIdentity;
 import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.checkpoint.AtomicFile;
+import io.tidemark.replication.objectstore.JsonObject;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
 import java.io.IOException;
@@ -14,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -103,5 +107,43 @@ class OriginFilesTest {
         assertThat(file.isSameFileAs(new FileIdentity("/data", 12, 2_000))).as("inode reused").isFalse();
         assertThat(file.isSameFileAs(new FileIdentity("/data", 12, 0))).isTrue();
         assertThat(file.isSameFileAs(new FileIdentity("/data", 13, 0))).isFalse();
+    }
+
+    private static HardwareIdentity hardware(String disks, String cards) {
+        return new HardwareIdentity(disks.isEmpty() ? List.of() : List.of(disks),
+                cards.isEmpty() ? List.of() : List.of(cards));
+    }
+
+    private boolean isCopy(HardwareIdentity before, HardwareIdentity after) throws IOException {
+        disk.moveTo(before);
+        in("/data").record();
+        disk.moveTo(after);
+        return in("/data").evidenceOfCopy().isPresent();
+    }
+
+    @Test
+    void anImageOnOtherHardwareIsACopy() throws IOException {
+        assertThat(isCopy(hardware("a", "x"), hardware("b", "y"))).as("a machine image").isTrue();
+        assertThat(isCopy(hardware("", "x"), hardware("", "y"))).as("disks without ids").isTrue();
+        assertThat(isCopy(hardware("a", ""), hardware("b", ""))).as("a pod on a snapshot").isTrue();
+    }
+
+    @Test
+    void theSameDiskOrTheSameMachineIsNoCopy() throws IOException {
+        assertThat(isCopy(hardware("a", "x"), hardware("a", "y"))).as("a volume on a new machine").isFalse();
+        assertThat(isCopy(hardware("a", "x"), hardware("b", "x"))).as("a migrated volume").isFalse();
+        assertThat(isCopy(hardware("a", ""), hardware("a", ""))).as("a rescheduled pod").isFalse();
+        assertThat(isCopy(hardware("", "x"), hardware("a", ""))).as("nothing to compare").isFalse();
+    }
+
+    @Test
+    void theRecordOfAReleaseWithoutHardwareIsNoCopy() throws IOException {
+        Path file = Path.of("/data", OriginFiles.NAME);
+        OriginFiles files = in("/data");
+        try (DiskFile written = disk.open(file, Disk.Mode.APPEND)) {
+            written.append(JsonObject.encode(Map.of("format", 1, "file", disk.identity(file))));
+        }
+        disk.moveTo(hardware("a", "x"));
+        assertThat(files.evidenceOfCopy()).isEmpty();
     }
 }

@@ -10,6 +10,7 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.port.HardwareIdentity;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.objectstore.Contents;
 import io.tidemark.replication.objectstore.DirectoryStore;
@@ -130,6 +131,23 @@ class StoreRegistrationTest {
                     .hasMessageContainingAll("/copy was /data", "--take-over");
         }
         assertThat(store.list("")).isEqualTo(before);
+        start(store, files("/data"), true).verify();
+    }
+
+    @Test
+    void aMachineImageOnOtherHardwareOnlyReadsHoweverLongItRuns() throws IOException {
+        HardwareIdentity own = new HardwareIdentity(List.of("volume"), List.of("card"));
+        disk.moveTo(own);
+        original();
+        List<StoredObject> before = store.list("");
+        disk.moveTo(new HardwareIdentity(List.of("snapshot"), List.of("other card")));
+        for (int i = 0; i < 2; i++) {
+            assertThatThrownBy(start(store, files("/data"), true)::verify)
+                    .hasMessageContainingAll("another disk or machine", "--take-over");
+            scheduler.runForMs(2 * WriterState.MAY_BE_COPY_MS, 100);
+        }
+        assertThat(store.list("")).isEqualTo(before);
+        disk.moveTo(own);
         start(store, files("/data"), true).verify();
     }
 

@@ -172,6 +172,11 @@ public interface Disk {
         return "";
     }
 
+    /** The ids of the devices that hold {@code path}, and of this machine. */
+    default HardwareIdentity hardware(Path path) {
+        return HardwareIdentity.UNKNOWN;
+    }
+
     /**
      * Takes an exclusive lock on {@code lockFile}, against this process and all others, until the lock is closed or the
      * process ends.

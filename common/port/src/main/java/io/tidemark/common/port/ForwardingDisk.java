@@ -149,6 +149,11 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public HardwareIdentity hardware(Path path) {
+        return disk.hardware(path);
+    }
+
+    @Override
     public @Nullable Lock tryLock(Path lockFile) throws IOException {
         return disk.tryLock(lockFile);
     }

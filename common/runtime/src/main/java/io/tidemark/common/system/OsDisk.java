@@ -4,6 +4,7 @@ import io.tidemark.common.port.DirtyLimits;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.port.FileIdentity;
+import io.tidemark.common.port.HardwareIdentity;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
@@ -241,6 +242,16 @@ public final class OsDisk implements Disk {
             return machine.isEmpty() ? "" : machine + "/" + Files.getAttribute(path, "unix:dev");
         } catch (IOException unknown) {
             return "";
+        }
+    }
+
+    @Override
+    public HardwareIdentity hardware(Path path) {
+        try {
+            return new LinuxHardware(SYSFS, System.getenv())
+                    .of(MountIds.deviceNumber((long) Files.getAttribute(path, "unix:dev")));
+        } catch (IOException unknown) {
+            return HardwareIdentity.UNKNOWN;
         }
     }
 

@@ -31,6 +31,7 @@ import org.apache.kafka.common.Uuid;
  *   catalog/writers/WRITERID                         {@link WriterLease}
  *   catalog/grants/RUNID                             an operator has allowed this process to write from a copy of disks
  *   catalog/probes/CLUSTERID.BROKERID                a broker has seen the store before it had an id
+ *   catalog/purges/CLUSTERID.TOPICID                 a purged topic whose objects stay for a while; see {@link DeletedTopics}
  *   catalog/identity                                 the id of the store
  * </pre>
  */
@@ -42,6 +43,7 @@ public record Catalog(ObjectStore store) {
     private static final String WRITERS = FOLDER + "writers/";
     private static final String GRANTS = FOLDER + "grants/";
     private static final String PROBES = FOLDER + "probes/";
+    private static final String PURGES = FOLDER + "purges/";
     private static final String IDENTITY = FOLDER + "identity";
 
     /** The greatest size of an object: two million offsets of one coordinator. */
@@ -73,7 +75,7 @@ public record Catalog(ObjectStore store) {
         }
     }
 
-    private <T> Map<String, T> readAll(List<StoredObject> objects, Class<T> type,
+    <T> Map<String, T> readAll(List<StoredObject> objects, Class<T> type,
             Consumer<DamagedObjectException> damage) throws IOException {
         Map<String, T> all = new LinkedHashMap<>();
         for (StoredObject each : objects) {
@@ -101,6 +103,11 @@ public record Catalog(ObjectStore store) {
     public List<CatalogTopic> topics(Consumer<DamagedObjectException> damage) throws IOException {
         return readAll(list(TOPICS), CatalogTopic.class, damage).values().stream()
                 .sorted(Comparator.comparing(CatalogTopic::name)).toList();
+    }
+
+    /** The beginning of the names of a cluster's postponed purges. */
+    static String purgesOf(String clusterId) {
+        return PURGES + encode(clusterId) + ".";
     }
 
     // ---- offsets

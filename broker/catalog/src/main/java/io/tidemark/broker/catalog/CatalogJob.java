@@ -134,6 +134,7 @@ public final class CatalogJob {
     private boolean publish(List<CommittedState<GroupsState>> states, ClusterImage image,
             TopicSettings configs)
             throws IOException {
+        deleted.addPostponed(image.clusterId());
         if (!deleted.isEmpty())
             ports.writer.verify();
         if (ports.writer.renewIfInUse()) {
@@ -141,7 +142,7 @@ public final class CatalogJob {
             if (isFirstBroker(image))
                 topics.publish(image, configs, ports.clock.wallMs(), intervalMs);
             offsets.publish(states, image, configs);
-            deleted.pass(ports.images);
+            deleted.pass(ports.images, ports.clock.wallMs());
         } else if (isFirstBroker(image) || ports.transfers.health().outage() != null) {
             ports.catalog.list(Catalog.heartbeatOf(image.clusterId(), ports.writer.writerId()));
         }

@@ -403,6 +403,41 @@ class CatalogJobTest {
         assertThat(topics()).singleElement().satisfies(topic -> assertThat(topic.configs()).hasSize(1));
     }
 
+    /** Starts the cluster of an earlier one's disk, which has the topic or has no topics. */
+    private Cluster restarted(boolean hasOrders) {
+        Cluster cluster = new Cluster(1, false);
+        (hasOrders ? cluster.withOrders(3) : cluster).job.onRegistered(0);
+        settle();
+        return cluster;
+    }
+
+    private void purgeAfterAReboot() throws IOException {
+        describedWithASegment().job.close();
+        WriterFiles files = new WriterFiles(disk, List.of(Path.of("/data1")));
+        files.write(files.read().orElseThrow().on("an earlier boot", -WriterState.MAY_BE_COPY_MS));
+        Cluster trial = restarted(true).apply(Events.topicDeleted(ORDERS));
+        settle();
+        trial.job.close();
+        assertThat(names()).contains(SEGMENT, Catalog.nameOf(ORDERS));
+    }
+
+    @Test
+    void aPurgeAfterARebootWaitsForADayAlsoAcrossARestart() throws IOException {
+        purgeAfterAReboot();
+        pass(WriterState.MAY_BE_COPY_MS - 60_000);
+        restarted(false);
+        assertThat(names()).contains(SEGMENT);
+        pass(120_000);
+        assertThat(names()).noneMatch(each -> each.contains(ORDERS.toString()));
+    }
+
+    @Test
+    void anOriginalThatStillHasTheTopicCancelsThePurge() throws IOException {
+        purgeAfterAReboot();
+        restarted(true);
+        assertThat(names()).contains(SEGMENT).noneMatch(each -> each.startsWith(Catalog.purgesOf("same")));
+    }
+
     @LevelCost.Check
     void theCostOfQueuingADeletedTopicStaysLevel() {
         Cluster cluster = new Cluster(1).withOrders(0);

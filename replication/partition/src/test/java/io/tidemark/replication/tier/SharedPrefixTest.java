@@ -121,10 +121,7 @@ class SharedPrefixTest {
 
     /** Runs a copy of the first replica's disks that deletes all of its records, while the first one is stopped. */
     private TieredReplica trialThatDeletesEverything() throws IOException {
-        fill();
-        TieredReplica trial = other("cluster");
-        trial.writer.setMayBeCopyUntilMs(trial.nowMs() + GRACE_MS);
-        trial.lead(2);
+        TieredReplica trial = trial();
         trial.reconfigure(CONFIG.with(new Retention(-1, 0)));
         trial.settle();
         assertThat(trial.remote().isEmpty()).isTrue();
@@ -134,6 +131,40 @@ class SharedPrefixTest {
     @Test
     void theOriginalReadsAndTakesBackWhatAMachineImageHasDeleted() throws IOException {
         trialThatDeletesEverything();
+        assertOriginalGetsAllBack();
+    }
+
+    private TieredReplica trial() {
+        fill();
+        TieredReplica trial = other("cluster");
+        trial.writer.setMayBeCopyUntilMs(trial.nowMs() + GRACE_MS);
+        trial.lead(2);
+        return trial;
+    }
+
+    @Test
+    void theOriginalReadsAndTakesBackWhatAMachineImageHasPurged() throws IOException {
+        TieredReplica trial = trial();
+        trial.it.run(() -> Objects.requireNonNull(trial.it.partition.tiering()).deleteAll());
+        trial.settle();
+        assertOriginalGetsAllBack();
+    }
+
+    @Test
+    void switchingTheStoreOffOnAMachineImageDeletesOnlyWhenItsTimeHasPassed() throws IOException {
+        TieredReplica trial = trial();
+        List<String> kept = trial.segmentObjects();
+        trial.it.run(() -> trial.it.partition
+                .reconfigure(CONFIG.with(new Tiering(false, TieredReplica.LOCAL, false, true,
+                        LogConfig.CopyLag.NONE, LogConfig.BacklogLimit.NONE))));
+        trial.settle();
+        assertThat(trial.segmentObjects()).isNotEmpty().isEqualTo(kept);
+
+        trial.it.passMs(GRACE_MS);
+        assertThat(trial.folder().names()).isEmpty();
+    }
+
+    private void assertOriginalGetsAllBack() throws IOException {
         assertThat(first.folder().orphans(true)).noneMatch(ObjectNames::isOfSegment);
         first.writer.setReplaced(true);
         first.it.restart();

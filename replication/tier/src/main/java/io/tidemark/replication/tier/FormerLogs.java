@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A machine image of a stopped broker cannot be told from that broker after a reboot, and a trial on it may delete
+ * A snapshot on hardware without ids cannot be told from its stopped broker after a reboot, and a trial on it may delete
  * records that the original still needs. So a leader whose disks were mounted anew first stores the manifest that it has
  * found as a <em>former log</em>. No leader deletes its segments before the time in its name, and an original that finds
  * a copy in its place reads from it.
@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * @param objects the names of the former logs of a folder that have not expired, and of the objects that they list
  * @param untilMs when the first of them expires
  */
-record FormerLogs(Set<String> objects, long untilMs) {
+public record FormerLogs(Set<String> objects, long untilMs) {
     static final FormerLogs NONE = new FormerLogs(Set.of(), Long.MAX_VALUE);
 
     /** Reads those of a listing that have not expired. Blocks. */
@@ -28,6 +28,11 @@ record FormerLogs(Set<String> objects, long untilMs) {
         List<String> names = listing.named(FORMER).stream().filter(each -> untilMs(each) > nowMs).toList();
         return new FormerLogs(listing.listedBy(names),
                 names.stream().mapToLong(FormerLogs::untilMs).min().orElse(Long.MAX_VALUE));
+    }
+
+    /** Returns when the last former log of a listing expires; 0 if it has none. */
+    public static long lastUntilMs(PartitionFolder listing) {
+        return listing.named(FORMER).stream().mapToLong(FormerLogs::untilMs).max().orElse(0);
     }
 
     static String name(int leaderEpoch, long untilMs) {

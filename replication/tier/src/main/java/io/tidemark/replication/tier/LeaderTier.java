@@ -73,6 +73,7 @@ public final class LeaderTier {
     private @Nullable String problem;
     private long pendingBytes;
     private Shard.@Nullable Timer timer;
+    private Shard.@Nullable Timer clearing;
     private boolean isWorking;
     private boolean isOver;
     private boolean isTopicDeleted;
@@ -141,6 +142,7 @@ public final class LeaderTier {
     public void end() {
         isOver = true;
         cancelTimer();
+        cancelClearing();
         replica.log().setCopiedUpTo(0);
         setPending(0);
         whenDeleted.clear();
@@ -231,7 +233,23 @@ public final class LeaderTier {
             transfer(clear(), () -> {
                 remote = null;
                 isCleared = true;
+                objects.untilFormerExpiresMs().ifPresent(this::clearAgainIn);
             });
+    }
+
+    /** Has a timer of its own, since each step cancels the other one. */
+    private void clearAgainIn(long ms) {
+        cancelClearing();
+        clearing = shared.shard().schedule(ms, () -> {
+            isCleared = false;
+            step();
+        });
+    }
+
+    private void cancelClearing() {
+        if (clearing != null)
+            clearing.cancel();
+        clearing = null;
     }
 
     private void completeDeletes() {

@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicIdPartition;
@@ -285,19 +286,30 @@ public final class RemotePartition {
 
     /**
      * Deletes all objects, because the topic was deleted or does not use the store any more. A successor that uses it again
-     * finds either all of the segments or none.
+     * finds either all of the segments or none. If there are {@link FormerLogs}, only the manifest becomes empty.
      */
     void deleteAll(long localStartOffset) throws IOException {
+        former = FormerLogs.NONE;
         if (!store.exists(folder + OWNER) && PartitionFolder.list(store, folder, LEADER).names().isEmpty())
             return;
-        List<String> before = new ArrayList<>(ownAndEarlier(begin(false)));
+        PartitionFolder listing = begin(false);
+        keepFormer(listing, writer.mayBeCopyUntilMs() > clock.wallMs() ? listing.log() : RemoteLog.EMPTY);
+        List<String> before = new ArrayList<>(ownAndEarlier(listing));
         save(new RemoteLog(localStartOffset, List.of()));
         obsolete.clear();
+        if (!former.objects().isEmpty())
+            return;
         String leader = ObjectNames.leader(leaderEpoch);
         before.remove(leader);
         delete(before);
         delete(List.of(manifest));
         delete(List.of(leader, OWNER));
+    }
+
+    /** Returns in how many milliseconds {@link #deleteAll} can delete what it has left; nothing if it has left nothing. */
+    OptionalLong untilFormerExpiresMs() {
+        return former.objects().isEmpty() ? OptionalLong.empty()
+                : OptionalLong.of(Math.max(0, former.untilMs() - clock.wallMs()));
     }
 
     /** Deletes manifests first, so that each one that exists has all of its segments. */

@@ -3,8 +3,11 @@ package io.tidemark.broker.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.port.ForwardingDisk;
+import io.tidemark.common.port.HardwareIdentity;
 import io.tidemark.common.system.OsDisk;
+import io.tidemark.sim.SimulatedDisk;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -32,5 +35,32 @@ class BackupOriginTest {
                         mounts("boot/7", "1", "copy"));
         assertThat(List.of(mounts("", "1", "data"), mounts("boot/7", "", "data")))
                 .allMatch(Optional::isEmpty);
+    }
+
+    private static boolean keepsAPlace(HardwareIdentity before, HardwareIdentity after) {
+        SimulatedDisk disk = new SimulatedDisk(1);
+        int[] boots = {0};
+        BackupOrigin origin = new BackupOrigin(new ForwardingDisk(disk) {
+            @Override
+            public String volumeId(Path path) {
+                return "boot " + boots[0];
+            }
+        }, List.of(Path.of("/data")));
+        disk.moveTo(before);
+        List<String> places = origin.places();
+        boots[0]++;
+        disk.moveTo(after);
+        return !Collections.disjoint(places, origin.places());
+    }
+
+    @Test
+    void onlyTheSameDisksOfTheSameMachineAreRecognizedAfterABoot() {
+        HardwareIdentity original = new HardwareIdentity(List.of("a"), List.of("x"));
+        HardwareIdentity withoutSerialNumber = new HardwareIdentity(List.of(), List.of("x"));
+
+        assertThat(keepsAPlace(original, original)).isTrue();
+        assertThat(keepsAPlace(original, new HardwareIdentity(List.of("b"), List.of("x")))).isFalse();
+        assertThat(keepsAPlace(original, new HardwareIdentity(List.of("a"), List.of("y")))).isFalse();
+        assertThat(keepsAPlace(withoutSerialNumber, withoutSerialNumber)).isFalse();
     }
 }

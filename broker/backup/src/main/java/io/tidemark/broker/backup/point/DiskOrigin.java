@@ -1,6 +1,7 @@
 package io.tidemark.broker.backup.point;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /** Tells the log directories that have taken part in a restore point from copies of them. All methods block. */
@@ -16,6 +17,12 @@ public interface DiskOrigin {
      * of those volumes does not share. Nothing if the system has no such ids.
      */
     Optional<String> mounts();
+
+    /**
+     * Returns ids of where the directories are, none of which a copy has: one lasts while their volumes stay mounted, and
+     * one while they are on the same disks and machine, if the disks have serial numbers.
+     */
+    List<String> places();
 
     /** Records the directories as the original ones. */
     void record();

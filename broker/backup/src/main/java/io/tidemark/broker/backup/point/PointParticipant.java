@@ -32,6 +32,7 @@ public final class PointParticipant {
     private final CutSources sources;
     private final DiskOrigin origin;
     private Optional<String> mounts = Optional.empty();
+    private List<String> places = List.of();
     private final KnownCopies copies;
     private @Nullable LocalCut cut;
     private int lastPhase;
@@ -100,6 +101,9 @@ public final class PointParticipant {
         // They cannot change under open logs, and a disk that stalls later must not hold up each point here.
         mounts = mounts.or(origin::mounts);
         mounts.ifPresent(result::addMounts);
+        if (places.isEmpty())
+            places = origin.places();
+        result.addAllPlaces(places);
         if (isOriginal || origin.isRecorded())
             result.addOriginalBrokers(context.brokerId());
     }

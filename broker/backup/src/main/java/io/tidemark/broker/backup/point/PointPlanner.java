@@ -7,6 +7,7 @@ import io.tidemark.broker.backup.job.StepResult;
 import io.tidemark.broker.backup.job.TransientFailure;
 import io.tidemark.broker.backup.store.BackupKeys;
 import io.tidemark.broker.backup.store.HistoryFork;
+import io.tidemark.broker.backup.store.KeptPoints;
 import io.tidemark.broker.backup.store.ObjectLoss;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.PointTerms;
@@ -45,10 +46,13 @@ record PointPlanner(BackupContext context, BrokerErrands errands, DamageSearch d
                 || (!lost.isEmpty() && !errands.isDoneByAll(origins)))
             step.clearParentAttempt();
         step.addAllLostObjects(lost.stream().map(ObjectLoss::idOf).toList());
+        PointTerms own = PointTerms.newBuilder()
+                .setRetentionMs(context.config(BackupKeys.BACKUP_RETENTION_MS))
+                .addAllMounts(origins.getMountsList()).addAllPlaces(origins.getPlacesList()).build();
+        PointTerms terms = continues
+                ? new KeptPoints(context.catalog()).addTo(own, PointName.of(state.getNewest())) : own;
         return new PointPlan(begin(step, state),
-                cause.map(each -> forkOf(step.getHistory(), image, each, evidence.orElse(""))), lost,
-                PointTerms.newBuilder().setRetentionMs(context.config(BackupKeys.BACKUP_RETENTION_MS))
-                        .addAllMounts(origins.getMountsList()).build());
+                cause.map(each -> forkOf(step.getHistory(), image, each, evidence.orElse(""))), lost, terms);
     }
 
     /** Returns the metadata, unless the next point would not continue the history of its newest one. */

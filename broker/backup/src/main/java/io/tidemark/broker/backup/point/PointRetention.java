@@ -4,6 +4,7 @@ import io.tidemark.broker.backup.job.BackupContext;
 import io.tidemark.broker.backup.job.BackupJob;
 import io.tidemark.broker.backup.job.PointStep;
 import io.tidemark.broker.backup.store.BackupKeys;
+import io.tidemark.broker.backup.store.KeptPoints;
 import io.tidemark.broker.backup.store.PointExpiry;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.PointTerms;
@@ -72,13 +73,16 @@ final class PointRetention {
             throw new IOException("The newest restore point " + newest
                     + " is damaged, so the earlier ones stay: run 'tidemark backup create' first.");
         List<PointName> before = pointsOf(newest);
+        List<Long> exempt = new KeptPoints(context.catalog()).before(newest);
         if (!isDryRun) {
             // In this order, since the store may be full.
             delete(job, state.getNewest(), base);
             new RetentionChanges(context.store(), newest.history()).publish(newest.number(), retentionMs);
-            notice = "";
+            notice = describeKept(state.getNewest(), exempt, base).strip();
         }
-        List<PointName> kept = isDryRun ? before.stream().filter(each -> each.number() >= base).toList()
+        List<PointName> kept = isDryRun
+                ? before.stream().filter(each -> each.number() >= base || exempt.contains(each.number()))
+                        .toList()
                 : pointsOf(newest);
         return ExpirySummary.newBuilder().setPointCount(before.size() - kept.size())
                 .setOldestPoint(kept.stream().findFirst().orElse(newest).toString()).build();
@@ -148,8 +152,20 @@ final class PointRetention {
     private long lastExpiredForAll(PointIdentity newest, PointTerms terms) throws IOException {
         PromisedRetention.ExpiryLimit limit = new PromisedRetention(context.catalog(), ages, newest, terms)
                 .limit(lastExpired(newest));
-        notice = limit.notice();
+        notice = (limit.notice() + describeKept(newest, terms.getKeptPointsList(), limit.base())).strip();
         return limit.base();
+    }
+
+    private static String describeKept(PointIdentity newest, List<Long> kept, long base) {
+        List<Long> expired = kept.stream().filter(each -> each < base).toList();
+        if (expired.isEmpty())
+            return "";
+        PointName oldest = new PointName(newest.getHistory(), expired.getFirst());
+        return " The point " + oldest
+                + (expired.size() > 1 ? " and " + (expired.size() - 1) + " more stay" : " stays")
+                + ", since all brokers were rebooted or moved after it, which a copy of the cluster would show too. "
+                + "If this cluster is the original, delete the object " + oldest.objectName()
+                + " in the store.";
     }
 
     /** Returns the number of the last point before which nothing is needed by the configured time, or 0. */

@@ -43,11 +43,12 @@ record PointSuccession(PointCatalog catalog, Randomness randomness) {
             return Optional.of(HistoryFork.Cause.COPIED_DISKS);
         if (catalog.has(newest.next()))
             return Optional.of(HistoryFork.Cause.SECOND_WRITER);
-        if (catalog.has(newest))
-            return Optional.empty();
+        // A copy keeps this cluster's newest point even after the next one has expired.
         boolean hasLater = catalog.list().getOrDefault(newest.history(), List.of()).stream()
                 .anyMatch(each -> each.number() > newest.number());
-        return Optional.of(hasLater ? HistoryFork.Cause.SECOND_WRITER : HistoryFork.Cause.LOST_POINT);
+        if (hasLater)
+            return Optional.of(HistoryFork.Cause.SECOND_WRITER);
+        return catalog.has(newest) ? Optional.empty() : Optional.of(HistoryFork.Cause.LOST_POINT);
     }
 
     /** Returns the name and the parent of the point that continues the history. */

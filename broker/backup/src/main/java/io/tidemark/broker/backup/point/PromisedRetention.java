@@ -69,10 +69,11 @@ final class PromisedRetention {
         return new ExpiryLimit(end, "");
     }
 
-    /** A point that the listing lacks would lose its objects too. */
+    /** A point that the listing lacks would lose its objects too. Kept points may be far before all others. */
     private long oldestBefore(long base) throws IOException {
         long oldest = catalog.list().getOrDefault(newest.getHistory(), List.of()).stream()
-                .mapToLong(PointName::number).reduce(base, Math::min);
+                .mapToLong(PointName::number).filter(each -> !own.getKeptPointsList().contains(each))
+                .reduce(base, Math::min);
         for (int reads = 0; oldest > 1 && catalog.has(nameOf(oldest - 1)); reads++, oldest--) {
             if (reads == MAX_READS)
                 throw new IOException(

@@ -1,5 +1,6 @@
 package io.tidemark.broker.backup.store;
 
+import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Deletes the points of a history that precede its <em>base</em>, the last one that is as old as the retention time, and
  * the objects that only they need. A point inherits objects only from its predecessor, so no later point needs an
  * object that is as old as the base unless the base does too. A listing supplies only candidates: if it is incomplete,
- * less is deleted.
+ * less is deleted. {@link KeptPoints} stay with their objects.
  */
 public record PointExpiry(ObjectStore store) {
     /** The next run deletes further objects. */
@@ -38,20 +39,23 @@ public record PointExpiry(ObjectStore store) {
      */
     public ExpiryResult run(PointName newest, long lastExpired) throws IOException {
         PointCatalog catalog = new PointCatalog(store);
+        List<Long> kept = new KeptPoints(catalog).before(newest);
         List<PointName> listed = catalog.list().getOrDefault(newest.history(), List.of()).stream()
-                .filter(each -> each.number() <= Math.min(newest.number(), lastExpired)).toList();
+                .filter(each -> each.number() <= Math.min(newest.number(), lastExpired)
+                        && !kept.contains(each.number()))
+                .toList();
         RestorePoint base = null;
         for (int i = listed.size() - 1; i >= 0 && base == null; i--)
             base = catalog.findIntact(listed.get(i)).orElse(null);
         return base == null ? new ExpiryResult(0, false)
-                : new ExpiryResult(base.getNumber(), deleteBefore(base, newest, listed));
+                : new ExpiryResult(base.getNumber(), deleteBefore(base, newest, listed, kept));
     }
 
-    private boolean deleteBefore(RestorePoint base, PointName newest, List<PointName> listed)
+    private boolean deleteBefore(RestorePoint base, PointName newest, List<PointName> listed, List<Long> kept)
             throws IOException {
         if (base.getNumber() < newest.number())
             requireSuccession(base, new PointCatalog(store).read(PointName.of(base).next()));
-        List<String> objects = unneededObjects(base);
+        List<String> objects = unneededObjects(base, kept);
         List<String> points = listed.stream().filter(each -> each.number() < base.getNumber())
                 .map(PointName::objectName).toList();
         // In this order, an interruption leaves no point without its objects.
@@ -89,8 +93,8 @@ public record PointExpiry(ObjectStore store) {
                     "The restore point " + PointName.of(next) + " does not continue its predecessor.");
     }
 
-    private List<String> unneededObjects(RestorePoint base) throws IOException {
-        long[] needed = objectsOf(base);
+    private List<String> unneededObjects(RestorePoint base, List<Long> kept) throws IOException {
+        long[] needed = withObjectsOfKept(objectsOf(base), base, kept);
         List<String> unneeded = new ArrayList<>();
         store.list(BlockReader.folderOf(base.getHistory()), object -> {
             Matcher name = BlockReader.DATA_OBJECT.matcher(object.name());
@@ -100,6 +104,25 @@ public record PointExpiry(ObjectStore store) {
                 unneeded.add(object.name());
         });
         return unneeded;
+    }
+
+    private long[] withObjectsOfKept(long[] ofBase, RestorePoint base, List<Long> kept) throws IOException {
+        long[] ids = ofBase;
+        for (long number : kept.stream().filter(each -> each < base.getNumber()).toList()) {
+            PointName name = new PointName(base.getHistory(), number);
+            try {
+                ids = LongStream
+                        .concat(Arrays.stream(ids),
+                                Arrays.stream(objectsOf(new PointCatalog(store).read(name))))
+                        .sorted().distinct().toArray();
+            } catch (DamagedObjectException e) {
+                throw new IOException(
+                        e.getMessage() + " The restore point " + name + " does not expire, and needs it:"
+                                + " put it back, or delete " + name.objectName() + ".",
+                        e);
+            }
+        }
+        return ids;
     }
 
     /** Returns the sorted ids of all objects that a point refers to; 2 MB for each TB of records. */

@@ -8,11 +8,13 @@ import io.tidemark.broker.backup.restore.PointVerifier;
 import io.tidemark.broker.backup.store.BlockKind;
 import io.tidemark.broker.backup.store.BlockReader;
 import io.tidemark.broker.backup.store.BlockWriter;
+import io.tidemark.broker.backup.store.KeptPoints;
 import io.tidemark.broker.backup.store.LogExtent;
 import io.tidemark.broker.backup.store.PartitionId;
 import io.tidemark.broker.backup.store.PointCatalog;
 import io.tidemark.broker.backup.store.PointExpiry;
 import io.tidemark.broker.backup.store.PointName;
+import io.tidemark.broker.backup.store.PointTerms;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SavedLog;
 import io.tidemark.broker.backup.store.SavedTopic;
@@ -43,6 +45,9 @@ public final class ModelledBackup {
     final List<ModelledLog> logs = new ArrayList<>();
     final KnownCopies[] brokers = {new KnownCopies(store), new KnownCopies(store)};
     List<Long> lostObjects = List.of();
+
+    /** Where the brokers are; while it is empty, points have no terms. */
+    String place = "";
     private final SeededRandomness randomness = new SeededRandomness(1);
     private RestorePoint newest = RestorePoint.getDefaultInstance();
     private int written;
@@ -100,9 +105,16 @@ public final class ModelledBackup {
                         .setName(id.topic()).setPartitionCount(logs.size()).setReplicationFactor(3).build())
                         .iterator()));
         writer.flush();
-        assertThat(catalog.publish(point.setUploadedBytes(writer.uploadedBytes()).build())).isTrue();
+        assertThat(catalog.publish(point.setUploadedBytes(writer.uploadedBytes()).build(), terms())).isTrue();
         newest = point.build();
         return newest;
+    }
+
+    private PointTerms[] terms() throws IOException {
+        PointTerms own = PointTerms.newBuilder().setRetentionMs(0).addPlaces(place).build();
+        return place.isEmpty() ? new PointTerms[0]
+                : new PointTerms[] {
+                    new KeptPoints(catalog).addTo(own, new PointName(HISTORY, newest.getNumber()))};
     }
 
     /** Each election moves a log to the other broker. */

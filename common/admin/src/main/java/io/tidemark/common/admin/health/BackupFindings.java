@@ -42,7 +42,7 @@ final class BackupFindings {
                 notice("backupSecondWriter", "The backup has a second writer.", status.getSecondWriter(),
                         APART),
                 notice("backupKeptLonger", "Restore points stay longer than backup.retention.ms.",
-                        status.getLongerRetention(), "'tidemark backup expire --dry-run' shows how many."))
+                        status.getLongerRetention(), "'tidemark backup list' shows them."))
                 .flatMap(Optional::stream);
     }
 

@@ -129,8 +129,8 @@ public final class RestoreCoordinator {
         }
         if (!subscribed.isEmpty())
             throw new IOException(
-                    "Members of these share groups subscribe to a topic of the restore, which has"
-                            + " changed nothing: " + RestorePlan.listOf(subscribed)
+                    "The restore has changed nothing, since members of these share groups subscribe"
+                            + " to one of its topics: " + RestorePlan.listOf(subscribed)
                             + ". Stop them, choose another name with"
                             + " --as, or restore the records without any offsets with --skip-offsets.");
     }

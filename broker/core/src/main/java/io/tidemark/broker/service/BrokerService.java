@@ -35,6 +35,9 @@ public interface BrokerService {
         return List.of();
     }
 
+    /** Finishes work while a stopping broker still leads. Called by the thread that runs the node; may block for seconds. */
+    default void beforeHandover() throws InterruptedException {}
+
     /** Ends the service. Called by the thread that runs the node, after the last request; may block for seconds. */
     default void close() throws InterruptedException {}
 }

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * <li>It <em>claims</em> them, by writing their tombstones. These lock the keys, also for any later leader.
  * <li>It replays the log up to the claims. What was cancelled before is left out. If something was replaced before, the
  * round is aborted, since its tombstone would delete the new schedule.
- * <li>It writes the records to their targets.
+ * <li>It writes the records to their targets, and repeats a write until it knows its outcome.
  * <li>If only some targets refuse them, it {@linkplain Reinstatement reinstates} the schedules for those. An abort would
  * repeat the other records, which consumers without {@code read_committed} have seen.
  * <li>It commits.
@@ -72,6 +72,8 @@ final class DeliveryRound {
     private final boolean isRetry;
     private final Consumer<RoundEnd> callback;
     private boolean isDelivering;
+    /** When writes to targets end, so that the transaction has a third of its time left for the commit. */
+    private long writeDeadlineMs;
 
     /** @param schedules taken from the index, the earliest first */
     DeliveryRound(SchedulerParts parts, LaneProducer producer, List<PendingSchedule> schedules,
@@ -115,7 +117,8 @@ final class DeliveryRound {
             callback.accept(new RoundCompleted(0, plan.handled()));
             return;
         }
-        producer.write(parts.id(), claims, written -> {
+        writeDeadlineMs = parts.context().clock().monotonicMs() + parts.context().transactionTimeoutMs() / 3 * 2;
+        producer.write(parts.id(), claims, _ -> false, written -> {
             if (written.error() == Errors.NONE && written.baseOffset() >= 0)
                 awaitReplay(plan, written.baseOffset() + claims.size());
             else
@@ -176,7 +179,13 @@ final class DeliveryRound {
 
     private void deliver(TopicIdPartition to, List<PlannedRecord> batch, Consumer<TargetWrite> done) {
         producer.write(to, batch.stream().map(PlannedRecord::delivery).toList(),
+                isInDoubt -> parts.context().clock().monotonicMs() < writeDeadlineMs
+                        && (isInDoubt || !canReinstate()),
                 outcome -> done.accept(new TargetWrite(to, batch, outcome)));
+    }
+
+    private boolean canReinstate() {
+        return parts.isLeading() && parts.obstacle() == null;
     }
 
     private void commitWithout(DeliveryPlan plan, List<TargetWrite> refused) {

@@ -3,6 +3,7 @@ package io.tidemark.broker.scheduler;
 import io.tidemark.broker.replica.LeadershipListener;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
@@ -10,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -47,10 +49,23 @@ public final class HostedSchedulers implements LeadershipListener {
             known.close();
         }
         if (epoch >= 0) {
-            PartitionScheduler next = new PartitionScheduler(context, partition, epoch);
+            PartitionScheduler next = new PartitionScheduler(context, partition, epoch,
+                    known != null ? context.images().brokerId() : livePredecessor(partition));
             hostedOn(partition.shard()).put(partition.id(), next);
             next.begin();
         }
+    }
+
+    /** A round ends with its process, so neither a fenced broker nor an earlier process of this one counts. */
+    private int livePredecessor(Partition partition) {
+        int broker = partition.previousLeader();
+        return broker != context.images().brokerId() && context.images().isAlive(broker) ? broker
+                : PartitionImage.NO_LEADER;
+    }
+
+    /** Lets no further round begin, and returns when the running ones have ended. Called once, before the broker stops. */
+    public CompletableFuture<Void> drain() {
+        return CompletableFuture.allOf(context.first().drain(), context.retries().drain());
     }
 
     /** Called on that shard, as is {@link #on}. */

@@ -16,9 +16,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
@@ -57,10 +59,12 @@ final class LaneProducer {
     private static final short INIT_VERSION = 5;
     private static final int PRODUCE_TIMEOUT_MS = 10_000;
     private static final int RESPONSE_TIMEOUT_MS = 15_000;
-    /** How long a request is repeated. That covers a failover, which then causes no abort. */
+    /** How long a request is repeated at least. That covers a failover, which then causes no abort. */
     private static final int RETRY_FOR_MS = 3_000;
     private static final int MAX_PAUSE_MS = 200;
     private static final int REOPEN_AFTER_REFUSAL_MS = 5_000;
+    /** A successor may have taken the id before this broker has the metadata. To take it back would abort its round. */
+    private static final int REOPEN_AFTER_FENCING_MS = 1_000;
     /**
      * A transaction cannot end while one of its partitions is offline. The lane then continues with the next of this many
      * transactional ids.
@@ -73,7 +77,8 @@ final class LaneProducer {
     /** The errors that a leader returns only before it appends a batch. */
     private static final Set<Errors> BEFORE_APPEND = Set.of(Errors.INVALID_RECORD, Errors.INVALID_TIMESTAMP,
             Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE, Errors.POLICY_VIOLATION,
-            Errors.TOPIC_AUTHORIZATION_FAILED, Errors.NOT_ENOUGH_REPLICAS, Errors.UNKNOWN_TOPIC_ID);
+            Errors.TOPIC_AUTHORIZATION_FAILED, Errors.NOT_ENOUGH_REPLICAS, Errors.UNKNOWN_TOPIC_ID,
+            Errors.CONCURRENT_TRANSACTIONS);
 
     /**
      * @param refusals the reasons against single records, by their index
@@ -83,7 +88,7 @@ final class LaneProducer {
             boolean isRefused) {}
 
     private enum ProducerPhase {
-        UNOPENED, OPENING, OPEN, CLOSED
+        UNOPENED, OPENING, OPEN, FENCED, CLOSED
     }
 
     private final Shard shard;
@@ -133,7 +138,7 @@ final class LaneProducer {
         if (state == ProducerPhase.OPEN && idNumber > 0 && nowMs() - idChangedMs > FIRST_ID_AFTER_MS) {
             idNumber = 0;
             reopen();
-        } else if (state == ProducerPhase.UNOPENED) {
+        } else if (state == ProducerPhase.UNOPENED || state == ProducerPhase.FENCED) {
             reopen();
         }
         return state == ProducerPhase.OPEN;
@@ -143,11 +148,17 @@ final class LaneProducer {
     void reopen() {
         if (state == ProducerPhase.CLOSED)
             return;
+        boolean isFenced = state == ProducerPhase.FENCED;
         state = ProducerPhase.OPENING;
-        call(this::coordinator, INIT_VERSION,
+        if (isFenced) {
+            shard.schedule(REOPEN_AFTER_FENCING_MS, this::reopen);
+            return;
+        }
+        call(this::coordinator, INIT_VERSION, false,
                 () -> new InitProducerIdRequestData().setTransactionalId(transactionalId())
                         .setTransactionTimeoutMs(context.transactionTimeoutMs()),
-                response -> ((InitProducerIdResponseData) response).errorCode(), NEXT_ID_AFTER_MS,
+                response -> ((InitProducerIdResponseData) response).errorCode(),
+                (_, elapsedMs) -> elapsedMs < NEXT_ID_AFTER_MS,
                 this::initialized);
     }
 
@@ -185,18 +196,24 @@ final class LaneProducer {
 
     // ---- a transaction
 
-    /** Writes the transaction's only batch for a partition. */
-    void write(TopicIdPartition to, List<SimpleRecord> records, Consumer<WriteOutcome> callback) {
+    /**
+     * Writes the transaction's only batch for a partition. All attempts have the same sequence, so at most one is stored.
+     *
+     * @param persists whether to go on beyond the usual time, given whether an attempt may have been stored
+     */
+    void write(TopicIdPartition to, List<SimpleRecord> records, Predicate<Boolean> persists,
+            Consumer<WriteOutcome> callback) {
         // The attempts that were sent and not refused.
         AtomicInteger inDoubt = new AtomicInteger();
-        call(() -> leaderOf(to), PRODUCE_VERSION, () -> {
+        call(() -> leaderOf(to), PRODUCE_VERSION, false, () -> {
             inDoubt.incrementAndGet();
             return produceRequest(to, records);
         }, response -> {
             if (isRefusal(partitionOf(response), leaderOf(to)))
                 inDoubt.decrementAndGet();
             return partitionOf(response).errorCode();
-        }, RETRY_FOR_MS, (error, response) -> callback.accept(
+        }, (_, elapsedMs) -> elapsedMs < RETRY_FOR_MS || persists.test(inDoubt.get() > 0),
+                (error, response) -> callback.accept(
                 response == null ? new WriteOutcome(error, error.name(), -1, Map.of(), inDoubt.get() == 0)
                         : outcome(error, partitionOf(response), inDoubt.get() == 0)));
     }
@@ -241,33 +258,41 @@ final class LaneProducer {
 
     /** Commits the transaction. After an error it may be committed or not. */
     void commit(Consumer<Errors> callback) {
-        call(this::coordinator, END_VERSION,
-                () -> endRequest(true),
-                response -> ((EndTxnResponseData) response).errorCode(), RETRY_FOR_MS, (error, response) -> {
-                    if (error == Errors.NONE && response instanceof EndTxnResponseData next) {
-                        producerId = next.producerId();
-                        producerEpoch = next.producerEpoch();
-                    }
-                    callback.accept(error);
-                });
+        end(true, (error, response) -> {
+            if (error == Errors.NONE && response instanceof EndTxnResponseData next) {
+                producerId = next.producerId();
+                producerEpoch = next.producerEpoch();
+            }
+            callback.accept(error);
+        });
     }
 
-    private EndTxnRequestData endRequest(boolean commits) {
-        return new EndTxnRequestData().setTransactionalId(transactionalId()).setProducerId(producerId)
-                .setProducerEpoch(producerEpoch).setCommitted(commits);
+    /** Waits for a coordinator as long as the transaction can live, but not for the markers of one that has ended. */
+    private void end(boolean commits, BiConsumer<Errors, @Nullable ApiMessage> callback) {
+        call(this::coordinator, END_VERSION, !commits,
+                () -> new EndTxnRequestData().setTransactionalId(transactionalId()).setProducerId(producerId)
+                        .setProducerEpoch(producerEpoch).setCommitted(commits),
+                response -> ((EndTxnResponseData) response).errorCode(),
+                (error, elapsedMs) -> elapsedMs < RETRY_FOR_MS
+                        || (error != Errors.CONCURRENT_TRANSACTIONS && elapsedMs < context.transactionTimeoutMs()),
+                callback);
     }
 
     // ---- requests
 
-    /** Sends a request, and repeats it for a while after retriable errors. No callback follows {@link #close}. */
-    private void call(IntSupplier broker, short version, Supplier<ApiMessage> request,
-            Function<ApiMessage, Short> errorCode, int retryForMs,
+    /**
+     * Sends a request, and repeats it after retriable errors. After {@link #close} only an abort goes on.
+     *
+     * @param mayRetry given the error, and the milliseconds since the first attempt
+     */
+    private void call(IntSupplier broker, short version, boolean isAbort, Supplier<ApiMessage> request,
+            Function<ApiMessage, Short> errorCode, BiPredicate<Errors, Long> mayRetry,
             BiConsumer<Errors, @Nullable ApiMessage> callback) {
         long startMs = nowMs();
         new Runnable() {
             @Override
             public void run() {
-                if (state == ProducerPhase.CLOSED)
+                if (state == ProducerPhase.CLOSED && !isAbort)
                     return;
                 AwaitedResponse<ApiMessage> response = new AwaitedResponse<>(shard, 2 * RESPONSE_TIMEOUT_MS,
                         this::received);
@@ -282,7 +307,10 @@ final class LaneProducer {
                 Errors error = response == null ? Errors.NETWORK_EXCEPTION
                         : Errors.forCode(errorCode.apply(response));
                 long elapsedMs = nowMs() - startMs;
-                if (isRetriable(error) && elapsedMs < retryForMs)
+                if (state == ProducerPhase.OPEN
+                        && (error == Errors.INVALID_PRODUCER_EPOCH || error == Errors.PRODUCER_FENCED))
+                    state = ProducerPhase.FENCED;
+                if (isRetriable(error) && mayRetry.test(error, elapsedMs))
                     shard.schedule(Math.clamp(elapsedMs / 2, 1, MAX_PAUSE_MS), this);
                 else if (state != ProducerPhase.CLOSED)
                     callback.accept(error, response);
@@ -298,14 +326,10 @@ final class LaneProducer {
         return context.clock().monotonicMs();
     }
 
-    /**
-     * Tries once to abort an open transaction, which holds up the readers of its targets. Otherwise the next leader does, or
-     * its timeout.
-     */
+    /** Aborts an open transaction, which holds up the readers of its targets and the next leader. */
     void close(boolean mayBeInTransaction) {
-        int coordinator = mayBeInTransaction ? coordinator() : PartitionImage.NO_LEADER;
-        if (coordinator >= 0)
-            peers.send(coordinator, END_VERSION, endRequest(false), RESPONSE_TIMEOUT_MS, _ -> {});
         state = ProducerPhase.CLOSED;
+        if (mayBeInTransaction)
+            end(false, (_, _) -> {});
     }
 }

@@ -1,7 +1,6 @@
 package io.tidemark.broker.scheduler;
 
 import io.tidemark.broker.scheduler.HeldTargets.HeldTarget;
-import io.tidemark.broker.scheduler.TargetTopics.TargetTopic;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.SchedulerStatus;
@@ -19,8 +18,9 @@ final class PartitionScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionScheduler.class);
     /** The longest sleep, after which it notices a jump of the clock or a change of the metadata. */
     private static final int MAX_SLEEP_MS = 500;
-    /** How long a new leader lets open transactions end by themselves. One may be the last round of its predecessor. */
+    /** How long a new leader lets any open transaction end by itself. */
     private static final int HANDOVER_MS = 500;
+    private static final int HANDOVER_POLL_MS = 100;
 
     private final SchedulerContext context;
     private final SchedulerParts parts;
@@ -29,12 +29,15 @@ final class PartitionScheduler {
     private Shard.Timer timer = () -> {};
     private long chargedBytes;
     private boolean hasLoaded;
-    private long handoverEndMs;
+    /** The broker that may still be finishing a round; negative if there is none. */
+    private final int predecessor;
+    private long loadedMs;
     private boolean hasTakenOver;
     private boolean isClosed;
 
-    PartitionScheduler(SchedulerContext context, Partition replica, int leaderEpoch) {
+    PartitionScheduler(SchedulerContext context, Partition replica, int leaderEpoch, int predecessor) {
         this.context = context;
+        this.predecessor = predecessor;
         TopicIdPartition id = replica.id();
         ScheduleLog log = new ScheduleLog(replica, leaderEpoch, context.io());
         ScheduleIndex index = new ScheduleIndex(context.randomness().nextLong());
@@ -70,11 +73,10 @@ final class PartitionScheduler {
         charge(parts.index().sizeInBytes());
         if (!hasLoaded && parts.replay().isLoaded())
             loaded();
-        if (hasLoaded && !hasTakenOver
-                && (!parts.index().hasOpenTransactions() || context.clock().monotonicMs() >= handoverEndMs))
+        if (hasLoaded && !hasTakenOver && !awaitsPredecessor())
             takeOver();
         long sleepMs = hasTakenOver ? Math.min(advance(first), advance(retries))
-                : hasLoaded ? handoverEndMs - context.clock().monotonicMs() : MAX_SLEEP_MS;
+                : hasLoaded ? HANDOVER_POLL_MS : MAX_SLEEP_MS;
         timer.cancel();
         timer = parts.shard().schedule(Math.clamp(sleepMs, 1, MAX_SLEEP_MS), () -> {
             parts.log().wake();
@@ -87,7 +89,16 @@ final class PartitionScheduler {
         LOG.info("Loaded {} schedules of {} in leader epoch {}", parts.index().size(),
                 parts.id().topicPartition(),
                 leaderEpoch());
-        handoverEndMs = context.clock().monotonicMs() + HANDOVER_MS;
+        loadedMs = context.clock().monotonicMs();
+    }
+
+    /** To take over aborts the predecessor's last round, whose records may be in their targets already. */
+    private boolean awaitsPredecessor() {
+        long waitedMs = context.clock().monotonicMs() - loadedMs;
+        if (waitedMs < HANDOVER_MS)
+            return parts.index().hasOpenTransactions();
+        return waitedMs < context.transactionTimeoutMs() && context.images().isAlive(predecessor)
+                && parts.index().mayHaveOpenClaims(context.clock().agreedMs());
     }
 
     private void takeOver() {
@@ -101,7 +112,7 @@ final class PartitionScheduler {
         long idleMs = lane.idleMs();
         if (idleMs > 0)
             return idleMs;
-        if (isPaused() || !isTimeKnown() || obstacle() != null)
+        if (isPaused() || !isTimeKnown() || parts.obstacle() != null)
             return MAX_SLEEP_MS;
         lane.beginRound();
         return lane.idleMs();
@@ -114,20 +125,6 @@ final class PartitionScheduler {
 
     private boolean isPaused() {
         return context.images().settings().of(parts.id().topic()).get(TopicKeys.SCHEDULER_PAUSE);
-    }
-
-    /**
-     * Returns why no claim could be written now; otherwise null. A leader that may have been replaced could do no harm, but
-     * would abort the transactions of its successor.
-     */
-    private @Nullable String obstacle() {
-        TargetTopics topics = new TargetTopics(context.images());
-        TargetTopic own = topics.find(parts.id().topic());
-        if (own == null || !own.topic().id().equals(parts.id().topicId()))
-            return "The topic was deleted.";
-        if (context.images().mayHaveSuccessor(own.topic().partitions().get(parts.id().partition())))
-            return "The leader has lost its session with the controllers.";
-        return topics.outage(own, parts.id().partition());
     }
 
     private void charge(long bytes) {
@@ -147,7 +144,7 @@ final class PartitionScheduler {
                 .setNowMs(isTimeKnown() ? nowMs : 0).setPaused(isPaused())
                 .setUnreadable(parts.replay().problem() != null)
                 .setProblem(
-                        Stream.of(parts.replay().problem(), obstacle(), first.problem(), retries.problem())
+                        Stream.of(parts.replay().problem(), parts.obstacle(), first.problem(), retries.problem())
                                 .filter(Objects::nonNull).findFirst().orElse(""))
                 .build();
     }

@@ -207,6 +207,13 @@ final class ScheduleIndex {
         return !transactions.isEmpty();
     }
 
+    /** Returns whether an open transaction has the tombstone of a due schedule. Takes time with the locked keys. */
+    boolean mayHaveOpenClaims(long nowMs) {
+        return locks.values().stream().flatMap(each -> each.values().stream())
+                .filter(each -> each.dueMs() == LogChange.NEVER).map(each -> get(each.id()))
+                .anyMatch(schedule -> schedule != null && schedule.dueMs <= nowMs);
+    }
+
     /** Returns whether a schedule is due, and waits for the end of a transaction. */
     boolean isLocked(PendingSchedule schedule) {
         return locked.contains(schedule);

@@ -5,6 +5,7 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -25,19 +26,28 @@ public record SchedulerContext(MetadataCache images, Clock clock, Randomness ran
      * What the lanes of one kind share. The kinds share nothing, so that a target which does not respond holds up only
      * retries.
      *
-     * @param freeRounds how many more rounds may run at once, which bounds their memory
+     * @param maxRounds how many rounds may run at once, which bounds their memory
+     * @param freeRounds how many more may begin; after {@link #drain}, minus the number of those that run
      */
-    public record LaneResources(Peers peers, AtomicInteger freeRounds, BacklogPace pace) {
-        public LaneResources(Peers peers, AtomicInteger freeRounds) {
-            this(peers, freeRounds, new BacklogPace());
+    public record LaneResources(Peers peers, int maxRounds, AtomicInteger freeRounds, BacklogPace pace,
+            CompletableFuture<Void> drained) {
+        public LaneResources(Peers peers, int maxRounds) {
+            this(peers, maxRounds, new AtomicInteger(maxRounds), new BacklogPace(), new CompletableFuture<>());
         }
 
         boolean tryBeginRound() {
-            return freeRounds.getAndUpdate(free -> Math.max(0, free - 1)) > 0;
+            return freeRounds.getAndUpdate(free -> free > 0 ? free - 1 : free) > 0;
         }
 
         void endRound() {
-            freeRounds.incrementAndGet();
+            if (freeRounds.incrementAndGet() == 0)
+                drained.complete(null);
+        }
+
+        CompletableFuture<Void> drain() {
+            if (freeRounds.addAndGet(-maxRounds) == 0)
+                drained.complete(null);
+            return drained;
         }
     }
 }

@@ -10,16 +10,23 @@ import io.tidemark.broker.transaction.TransactionKeys;
 import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.metrics.MetricSource;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.internals.Topic;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks, delivers and describes the schedules of the partitions that this broker leads. */
 public final class SchedulerService implements BrokerService {
+    private static final Logger LOG = LoggerFactory.getLogger(SchedulerService.class);
     private static final int TRANSACTION_TIMEOUT_MS = 30_000;
     /** A round has its records in the heap about three times: as they were read, as batches, and as requests. */
     private static final long HEAP_BYTES_PER_ROUND = 64L * DeliveryRound.MAX_BYTES;
     private static final int MIN_ROUNDS = 2;
     private static final int MAX_ROUNDS = 256;
+    /** A round that takes longer waits for another node, which may be stopping too. */
+    private static final int MAX_STOP_DELAY_MS = 10_000;
 
     private final BrokerContext broker;
     private final HostedSchedulers schedulers;
@@ -38,8 +45,8 @@ public final class SchedulerService implements BrokerService {
                         timeoutMs,
                         new WriterRights(broker.authorization(), broker.images(),
                                 broker.config().listeners()),
-                        new LaneResources(broker.peers().get(), new AtomicInteger(rounds)),
-                        new LaneResources(broker.peers().get(), new AtomicInteger(rounds / 2))),
+                        new LaneResources(broker.peers().get(), rounds),
+                        new LaneResources(broker.peers().get(), rounds / 2)),
                 broker.replicas());
         validation = new ScheduleAdmission(schedulers, broker.authorization().writableTopics(), schemas);
     }
@@ -51,6 +58,16 @@ public final class SchedulerService implements BrokerService {
     @Override
     public List<NodeOperation<?>> operations() {
         return new ScheduleStatuses(schedulers, broker.replicas(), broker.authorization()).operations();
+    }
+
+    /** The next leader would abort a round that is left open, and deliver its records again. */
+    @Override
+    public void beforeHandover() throws InterruptedException {
+        try {
+            schedulers.drain().get(MAX_STOP_DELAY_MS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.warn("Timed out after {} ms waiting for the deliveries of schedules to end", MAX_STOP_DELAY_MS);
+        }
     }
 
     @Override

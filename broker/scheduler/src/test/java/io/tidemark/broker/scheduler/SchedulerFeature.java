@@ -11,7 +11,6 @@ import io.tidemark.broker.transactional.TransactionVerification;
 import io.tidemark.common.budget.MemoryBudget;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +29,7 @@ final class SchedulerFeature implements TestBroker.Feature {
 
     @Override
     public List<ApiHandler<?, ?>> join(BrokerContext context) {
-        LaneResources lanes = new LaneResources(context.peers().get(), new AtomicInteger(1));
+        LaneResources lanes = new LaneResources(context.peers().get(), 1);
         WriterRights writers = new WriterRights(
                 Authorization.of(context.config(), context.images(), context.clock()),
                 context.images(), context.config().listeners());

@@ -383,6 +383,8 @@ final class BrokerNode {
         // Before the handover, while the broker can still complete the calls in progress.
         if (http != null)
             http.close();
+        if (running != null && !registration.fatal().isDone())
+            running.beforeHandover();
         handOver(StopBudget.handoverMs(environment.clock().monotonicMs() - startMs));
         if (running != null)
             running.records().awaitInDoubtWrites();

@@ -246,6 +246,11 @@ final class BrokerServices {
         return status.ownStatus().getNotReadyBecauseList();
     }
 
+    void beforeHandover() throws InterruptedException {
+        for (BrokerService each : services)
+            each.beforeHandover();
+    }
+
     void close() throws InterruptedException {
         for (BrokerService each : services.reversed())
             each.close();

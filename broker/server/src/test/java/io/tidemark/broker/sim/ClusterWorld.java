@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
@@ -30,6 +32,7 @@ public final class ClusterWorld {
     private static final long MAX_STEPS = 2_000_000;
     private static final long CHECK_INTERVAL_MS = 10;
     private static final long CONVERGE_MS = 40_000;
+    private static final int ORDERLY_CHANGES = 12;
 
     /** A reader may have to end its way through the store and go it once more, a few hundred records a second. */
     private static final long CONVERGE_WITH_STORE_MS = 90_000;
@@ -234,6 +237,37 @@ public final class ClusterWorld {
                     .anyMatch(each -> each.in(controller.image()).isr().size() != brokers.size() - 1))
                 throw new AssertionError("The brokers that have returned do not serve: " + state());
         });
+    }
+
+    /**
+     * Runs with moves of leaders, restarts of one broker at a time, and connections that break or time out.
+     *
+     * @param beforeStop what a process finishes before it hands its partitions over
+     */
+    void runWithoutFailures(Function<ClusterBroker.Incarnation, CompletableFuture<?>> beforeStop) {
+        run(() -> {
+            for (int i = 0; i < ORDERLY_CHANGES; i++) {
+                if (random.oneIn(4))
+                    restart(broker(random.nextInt(brokers.size())), beforeStop);
+                else
+                    faultInjector.nextWithoutFailure();
+                runFor(20 + random.nextInt(400));
+            }
+        });
+    }
+
+    /** Runs without any fault. */
+    void runUndisturbed() {
+        run(() -> runFor(seed.chaosMs()));
+    }
+
+    private void restart(ClusterBroker broker,
+            Function<ClusterBroker.Incarnation, CompletableFuture<?>> beforeStop) {
+        converge("all are in sync", () -> allTakePart() && invariants.areAllInSync());
+        ClusterBroker.Incarnation process = Objects.requireNonNull(broker.incarnation());
+        converge("the broker has finished its work", beforeStop.apply(process)::isDone);
+        process.beginShutdown();
+        converge("the broker has restarted", process::isOver);
     }
 
     private void injectFaults() {

@@ -31,6 +31,7 @@ final class FaultInjector {
     private static final int MAX_IDLE_ROUNDS = 4;
     private static final int MAX_IDLE_PAUSE_MS = 500;
     private static final int MAX_BOOT_MS = 3_000;
+    private static final int MAX_SILENCE_MS = 6_000;
 
     private final ClusterWorld world;
     private final SeededRandomness random;
@@ -99,6 +100,25 @@ final class FaultInjector {
             case 17 -> loseDisk(victim);
             case 18 -> world.network.setLatency(victim.host, any().host, LinkLatency.SLOW);
             default -> resume();
+        }
+    }
+
+    /** Moves leaders, or disturbs the connections between brokers, while all of them keep their sessions. */
+    void nextWithoutFailure() {
+        switch (random.nextInt(5)) {
+            case 0 -> electPreferred();
+            case 1 -> world.network.breakConnections(_ -> random.oneIn(2));
+            case 2 -> {
+                cut(any().host, any().host);
+                world.partitions.forEach(this::reassign);
+                world.runFor(random.nextInt(MAX_SILENCE_MS));
+                world.network.healAll();
+            }
+            default -> {
+                world.partitions.forEach(this::reassign);
+                world.runFor(random.nextInt(MAX_IDLE_PAUSE_MS));
+                electPreferred();
+            }
         }
     }
 

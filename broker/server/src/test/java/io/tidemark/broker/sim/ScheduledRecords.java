@@ -32,8 +32,8 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>no record appears in a target before it is due, not even an aborted one;
  * <li>none is committed twice, or for a schedule that was aborted;
+ * <li>if no node fails, none appears twice for a reader with {@code read_uncommitted} either;
  * <li>none is committed if a later record of its key was stored before the delivery, or acknowledged before it was due;
  * <li>no copy of a refused schedule follows a later record of its key;
  * <li>the last schedule of each key is delivered in the end if it is due, and otherwise is still there.
@@ -56,11 +57,24 @@ public final class ScheduledRecords implements Workload {
     static final String TARGET = "t";
     static final String PICKY_TARGET = "u";
     private static final int TRANSACTION_TIMEOUT_MS = 2_000;
+    private static final int PRODUCT_TRANSACTION_TIMEOUT_MS = 30_000;
     private static final int COMPARED_AFTER_MS = 1_000;
     private static final int MAX_TOGGLE_MS = 1_500;
     /** After the clients have stopped, all schedules are due within this time, except those of the next day. */
     private static final long ALL_DUE_MS = 10_000;
 
+    /** What disturbs the deliveries. */
+    enum Disturbance {
+        /** Nodes fail, and a target refuses records. */
+        FAILURES,
+        /** Leaders move in an orderly way, and connections time out. */
+        MOVES,
+        /** A target refuses records. */
+        REFUSALS
+    }
+
+    private final Disturbance disturbance;
+    private final Map<ClusterBroker.Incarnation, Supplier<CompletableFuture<Void>>> drains = new HashMap<>();
     private final Map<ClusterBroker.Incarnation, TransactionServer> servers = new WeakHashMap<>();
     private final Map<ClusterBroker.Incarnation, MemoryBudget> budgets = new WeakHashMap<>();
     private final Map<SimulatedPartition, ScheduleHistory> histories = new HashMap<>();
@@ -74,12 +88,34 @@ public final class ScheduledRecords implements Workload {
     private int delivered;
     private int withdrawn;
 
+    ScheduledRecords(Disturbance disturbance) {
+        this.disturbance = disturbance;
+    }
+
     /** Runs a seed. Throws if a promise is broken. */
     public static final class Runner implements LongConsumer {
         @Override
         public void accept(long seed) {
-            new ClusterWorld(seed, new ScheduledRecords()).run();
+            new ClusterWorld(seed, new ScheduledRecords(Disturbance.FAILURES)).run();
         }
+    }
+
+    /** As {@link Runner}, while leaders move and no node fails. */
+    public static final class MovesRunner implements LongConsumer {
+        @Override
+        public void accept(long seed) {
+            ScheduledRecords records = new ScheduledRecords(Disturbance.MOVES);
+            new ClusterWorld(seed, records).runWithoutFailures(records::drain);
+        }
+    }
+
+    private CompletableFuture<Void> drain(ClusterBroker.Incarnation incarnation) {
+        return Objects.requireNonNull(drains.remove(incarnation)).get();
+    }
+
+    @Override
+    public boolean hasDefaultTiming() {
+        return disturbance != Disturbance.FAILURES;
     }
 
     @Override
@@ -116,10 +152,14 @@ public final class ScheduledRecords implements Workload {
                                     new JumpingClock(in.scheduler.clock(),
                                             in.scheduler.clock().monotonicMs() + COMPARED_AFTER_MS),
                                     in.random.fork("scheduler of " + incarnation), io,
-                                    budget, () -> {}, TRANSACTION_TIMEOUT_MS, writers,
-                                    new LaneResources(peers.get(), new AtomicInteger(2)),
-                                    new LaneResources(peers.get(), new AtomicInteger(1))),
+                                    budget, () -> {},
+                                    hasDefaultTiming() ? PRODUCT_TRANSACTION_TIMEOUT_MS : TRANSACTION_TIMEOUT_MS,
+                                    writers,
+                                    new LaneResources(peers.get(), 2),
+                                    new LaneResources(peers.get(), 1)),
                             incarnation.replicas);
+                    if (disturbance == Disturbance.MOVES)
+                        drains.put(incarnation, schedulers::drain);
                     return new ScheduleAdmission(schedulers, _ -> _ -> true, (_, _) -> new OddValuesOnly());
                 }));
     }
@@ -183,7 +223,8 @@ public final class ScheduledRecords implements Workload {
             writers.add(new ScheduleWriter(in, this, each, false));
             writers.add(new ScheduleWriter(in, this, each, true));
         }
-        changePickyTarget(in.random.fork("picky target"));
+        if (disturbance != Disturbance.MOVES)
+            changePickyTarget(in.random.fork("picky target"));
     }
 
     private void changePickyTarget(SeededRandomness random) {
@@ -277,7 +318,7 @@ public final class ScheduledRecords implements Workload {
             throw new AssertionError(charged + " bytes are charged for " + pending + " pending schedules");
     }
 
-    private static void checkTarget(ScheduleHistory target, Set<String> deliveries) {
+    private void checkTarget(ScheduleHistory target, Set<String> deliveries) {
         List<LoggedRecord> committed = target.byKey().values().stream().flatMap(List::stream).toList();
         Stream.concat(committed.stream(), target.aborted().stream())
                 .filter(each -> each.seenMs() < each.dueMs())
@@ -287,6 +328,14 @@ public final class ScheduledRecords implements Workload {
         for (LoggedRecord each : committed) {
             if (!deliveries.add(each.key() + "@" + each.sourceOffset()))
                 throw new AssertionError("delivered twice: " + each);
+        }
+        if (disturbance == Disturbance.FAILURES)
+            return;
+        // One that was cancelled after its claim may be aborted, but does not come again.
+        Set<String> seen = new HashSet<>(deliveries);
+        for (LoggedRecord each : target.aborted()) {
+            if (!seen.add(each.key() + "@" + each.sourceOffset()))
+                throw new AssertionError("read_uncommitted shows a delivery twice: " + each);
         }
     }
 

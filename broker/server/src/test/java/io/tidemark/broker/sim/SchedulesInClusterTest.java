@@ -2,6 +2,7 @@ package io.tidemark.broker.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sim.ScheduledRecords.Disturbance;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
 import org.junit.jupiter.api.Test;
@@ -24,8 +25,19 @@ class SchedulesInClusterTest {
         assertThat(withdrawn).isPositive();
     }
 
+    @Test
+    void aReaderOfUncommittedRecordsGetsEachScheduleOnceWhileLeadersMove() {
+        Seeds.forEach("schedules", 6, 500, new ScheduledRecords.MovesRunner()::accept);
+    }
+
+    @Test
+    void aReaderOfUncommittedRecordsGetsEachScheduleOnceWhileATargetRefusesOthers() {
+        Seeds.forEach("schedules", 3, 200,
+                seed -> new ClusterWorld(seed, new ScheduledRecords(Disturbance.REFUSALS)).runUndisturbed());
+    }
+
     private void run(long seed) {
-        ScheduledRecords records = new ScheduledRecords();
+        ScheduledRecords records = new ScheduledRecords(Disturbance.FAILURES);
         ClusterWorld world = new ClusterWorld(seed, records);
         world.run();
         crashes += world.crashes();

@@ -56,6 +56,7 @@ public final class Partition {
     private final LogJobs jobs;
     private final TieredRestart tieredRestart;
     private final ReplicaFetching fetching;
+    private int previousLeader = -1;
 
     /**
      * Creates a replica without a role; it gets one by {@link #assign}.
@@ -204,6 +205,7 @@ public final class Partition {
      */
     public void assign(PartitionRegistration next) {
         context.shard().requireOwner(this);
+        notePreviousLeader(next);
         role.assign(next);
         tieredRestart.assigned(next);
     }
@@ -211,8 +213,20 @@ public final class Partition {
     /** As {@link #assign(PartitionRegistration)}, for an image that has another {@code min.insync.replicas}. */
     public void assign(PartitionRegistration next, int minInsyncReplicas) {
         context.shard().requireOwner(this);
+        notePreviousLeader(next);
         role.assign(next, minInsyncReplicas);
         tieredRestart.assigned(next);
+    }
+
+    private void notePreviousLeader(PartitionRegistration next) {
+        PartitionRegistration known = role.registration();
+        if (known != null && known.leaderEpoch() < next.leaderEpoch() && known.leader() != next.leader())
+            previousLeader = known.leader();
+    }
+
+    /** Returns the broker that led before the current leader; negative if none did, as far as this replica has seen. */
+    public int previousLeader() {
+        return previousLeader;
     }
 
     /**

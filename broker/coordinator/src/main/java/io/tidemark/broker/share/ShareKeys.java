@@ -63,7 +63,8 @@ public final class ShareKeys implements FeatureKeys {
             .between(30_000, 3_600_000).served().doc("The maximum that a group may configure.");
     public static final ConfigKey<Integer> GROUP_SHARE_DELIVERY_COUNT_LIMIT = TABLE
             .count("group.share.delivery.count.limit", 5)
-            .between(2, 10).served().doc("How often a record is delivered before it is archived.");
+            .between(2, 10).served()
+            .doc("How often a record is delivered before it goes to its group's dead-letter topic.");
     public static final ConfigKey<Integer> GROUP_SHARE_MIN_DELIVERY_COUNT_LIMIT = TABLE
             .count("group.share.min.delivery.count.limit", 2)
             .between(2, 5).served().doc("The minimum that a group may configure.");
@@ -122,7 +123,7 @@ public final class ShareKeys implements FeatureKeys {
     public static final ConfigKey<Integer> SHARE_DELIVERY_COUNT_LIMIT = OF_GROUP
             .inheriting("share.delivery.count.limit", GROUP_SHARE_DELIVERY_COUNT_LIMIT).atLeast(2)
             .within(GROUP_SHARE_MIN_DELIVERY_COUNT_LIMIT, GROUP_SHARE_MAX_DELIVERY_COUNT_LIMIT).served()
-            .doc("How often a record is delivered before it is archived.");
+            .doc("How often a record is delivered before it goes to its group's dead-letter topic.");
     public static final ConfigKey<Integer> SHARE_PARTITION_MAX_RECORD_LOCKS = OF_GROUP
             .inheriting("share.partition.max.record.locks", GROUP_SHARE_PARTITION_MAX_RECORD_LOCKS)
             .atLeast(100)

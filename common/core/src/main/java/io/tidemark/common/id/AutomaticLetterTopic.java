@@ -23,7 +23,7 @@ public record AutomaticLetterTopic(String sourcePart, String groupPart) {
 
     public static final String PREFIX = "dlq.";
 
-    /** Letters are not compressed, so the limit is well above the default for their sources. */
+    /** Well above the default for their sources, which may be raised later. */
     public static final int MAX_MESSAGE_BYTES = 8 << 20;
 
     /** Overrides each default of a cluster that could delete or refuse a letter. */

@@ -22,7 +22,7 @@ import org.apache.kafka.common.TopicIdPartition;
 /** Finds the dead-letter topics of groups in the newest metadata. */
 final class DeadLetterTopics {
     /** Room for the headers of a letter, of which the group's id alone may have 32 KiB. */
-    private static final int HEADERS_BYTES = 64 << 10;
+    static final int HEADERS_BYTES = 64 << 10;
 
     private static final String OPEN = "errors.deadletterqueue.group.enable=true";
 
@@ -102,7 +102,8 @@ final class DeadLetterTopics {
     }
 
     private Destination missing(String name, int partitions, short replicas, TopicImage source) {
-        long largestLetter = (long) images.settings().of(source.name()).get(TopicKeys.MAX_MESSAGE_BYTES)
+        // A producer may have compressed at a higher level than letters are.
+        long largestLetter = 2L * images.settings().of(source.name()).get(TopicKeys.MAX_MESSAGE_BYTES)
                 + HEADERS_BYTES;
         Map<String, String> configs = new HashMap<>(AutomaticLetterTopic.CONFIGS);
         configs.put(TopicKeys.MAX_MESSAGE_BYTES.name(), Integer

@@ -9,11 +9,15 @@ import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.port.Clock;
+import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.AppendOrigin;
+import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.request.ProduceRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -23,6 +27,7 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
@@ -41,13 +46,15 @@ final class LetterAppends {
     private final ReplicaHost replicas;
     private final Peers peers;
     private final Clock clock;
+    private final Executor io;
 
     /** @param peers has connections of its own, since responses wait for replicas */
-    LetterAppends(MetadataCache images, ReplicaHost replicas, Peers peers, Clock clock) {
+    LetterAppends(MetadataCache images, ReplicaHost replicas, Peers peers, Clock clock, Executor io) {
         this.images = images;
         this.replicas = replicas;
         this.peers = peers;
         this.clock = clock;
+        this.io = io;
     }
 
     /**
@@ -79,8 +86,28 @@ final class LetterAppends {
         }, () -> callback.accept(new AppendResult(Errors.REQUEST_TIMED_OUT, null)));
     }
 
+    /** The check of a compressed batch takes too long for a shard. */
     private void append(Partition partition, ByteBuffer batch, Consumer<AppendResult> callback) {
-        switch (RecordChecks.check(batch, partition.log().config(), clock.wallMs())) {
+        LogConfig config = partition.log().config();
+        long nowMs = clock.wallMs();
+        if (new RecordBatch().wrap(batch, batch.position()).codec() == CompressionType.NONE.id) {
+            appendChecked(partition, RecordChecks.check(batch, config, nowMs), callback);
+            return;
+        }
+        Runnable giveUp = () -> callback.accept(new AppendResult(Errors.REQUEST_TIMED_OUT, null));
+        try {
+            io.execute(() -> {
+                BatchValidation result = RecordChecks.check(batch, config, nowMs);
+                partition.shard().dispatch(() -> appendChecked(partition, result, callback), giveUp);
+            });
+        } catch (RejectedExecutionException full) {
+            giveUp.run();
+        }
+    }
+
+    private static void appendChecked(Partition partition, BatchValidation checked,
+            Consumer<AppendResult> callback) {
+        switch (checked) {
             case BatchValidation.Valid(ByteBuffer valid) ->
                 partition.append(new ProduceRequest(valid, AppendOrigin.CLIENT, ProduceRequest.ALL,
                         TIMEOUT_MS, ProduceRequest.ANY_EPOCH,

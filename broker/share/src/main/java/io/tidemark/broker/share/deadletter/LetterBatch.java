@@ -33,6 +33,7 @@ final class LetterBatch {
     private int bytes = RecordBatch.HEADER_BYTES;
     private long heapBytes;
     private boolean isFull;
+    private @Nullable MemoryRecords large;
 
     LetterBatch(int maxLetters, long timestampMs) {
         this.maxLetters = maxLetters;
@@ -75,6 +76,23 @@ final class LetterBatch {
         parts.set(parts.size() - 1, new Part(part.letters(), part.endOffset() + 1));
     }
 
+    /** Returns the next letter of the last part without its contents. */
+    SimpleRecord emptyLetter() {
+        return parts.getLast().letters().letter(nextOffset(), timestampMs, RecordContent.NONE);
+    }
+
+    /** Adds the next letter as the batch's only one; see {@link LargeLetter}. */
+    void addLarge(MemoryRecords complete) {
+        add(RecordContent.NONE);
+        large = complete;
+        close();
+    }
+
+    /** Leaves further letters to the next batch. */
+    void close() {
+        isFull = true;
+    }
+
     private int size(SimpleRecord letter) {
         return DefaultRecord.sizeInBytes(letters.size(), 0, letter.key(), letter.value(), letter.headers());
     }
@@ -98,6 +116,6 @@ final class LetterBatch {
     }
 
     MemoryRecords records() {
-        return MemoryRecords.withRecords(Compression.NONE, letters.toArray(SimpleRecord[]::new));
+        return large != null ? large : MemoryRecords.withRecords(Compression.NONE, letters.toArray(SimpleRecord[]::new));
     }
 }

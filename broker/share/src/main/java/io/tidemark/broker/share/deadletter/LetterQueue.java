@@ -4,14 +4,21 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.Backoff;
 import io.tidemark.common.task.LogLimiter;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +46,7 @@ final class LetterQueue {
     private static final Logger LOG = LoggerFactory.getLogger(LetterQueue.class);
 
     /** What the queues of all partitions share. */
-    record Services(Shard shard, Clock clock, DeadLetterTopics topics, SourceRecords source,
+    record Services(Shard shard, Clock clock, DeadLetterTopics topics, SourceRecords source, Executor io,
             CopyBudget budget, LetterAppends appends, DeadLetterCounts counts, LetterObstacles obstacles,
             LogLimiter<String> warnings) {
         /** @param subject what the warning is about, such as a group; it begins the line */
@@ -135,8 +142,10 @@ final class LetterQueue {
         }
         TopicIdPartition source = new TopicIdPartition(letters.records().partition().topicId(),
                 letters.records().partition().partition(), letters.topic());
+        // A larger record may need its compression to fit into the topic, or into the heap.
+        int maxRecordBytes = Math.min(maxBytes / 2, LetterBatch.FULL_BYTES);
         services.source().read(source,
-                new RecordCopier.Wanted(first, last, maxBytes, LetterBatch.FULL_BYTES),
+                new RecordCopier.Wanted(first, last, maxRecordBytes, LetterBatch.FULL_BYTES),
                 result -> services.shard().execute(() -> copied(batch, last, maxBytes, result)));
     }
 
@@ -147,21 +156,51 @@ final class LetterQueue {
                     batch.add(byOffset.getOrDefault(batch.nextOffset(), RecordContent.NONE));
                 copy(batch, maxBytes);
             }
-            case SourceRecords.Result.TooLarge _ -> {
-                PendingLetters tooLarge = batch.removeEmptyPart();
-                if (tooLarge != null)
-                    hold.accept(tooLarge,
-                            "The record at offset %d is too large for %s. Raise max.message.bytes of that topic."
-                                    .formatted(tooLarge.nextOffset(), partition.topic()));
+            case SourceRecords.Result.TooLarge _ when batch.size() > 0 -> {
+                batch.close();
                 fill(batch);
             }
-            case SourceRecords.Result.Unavailable _ -> {
-                PendingLetters unreadable = batch.removeEmptyPart();
-                if (unreadable != null)
-                    services.shard().schedule(UNREADABLE_PAUSE_MS, () -> redirect.accept(unreadable));
-                fill(batch);
-            }
+            case SourceRecords.Result.TooLarge(ByteBuffer source) -> copyLarge(batch, source, maxBytes);
+            case SourceRecords.Result.Unavailable _ -> postpone(batch);
         }
+    }
+
+    private void postpone(LetterBatch batch) {
+        PendingLetters unreadable = batch.removeEmptyPart();
+        if (unreadable != null)
+            services.shard().schedule(UNREADABLE_PAUSE_MS, () -> redirect.accept(unreadable));
+        fill(batch);
+    }
+
+    private void copyLarge(LetterBatch batch, ByteBuffer source, int maxBytes) {
+        LargeLetter letter = new LargeLetter(source, batch.nextOffset(), batch.emptyLetter());
+        try {
+            services.io().execute(() -> {
+                try {
+                    MemoryRecords complete = letter.toBatch(maxBytes);
+                    services.shard().dispatch(() -> copiedLarge(batch, complete), () -> {});
+                } catch (IOException | RuntimeException e) {
+                    services.shard().dispatch(() -> {
+                        services.warn("Failed to compress a dead letter", e.toString());
+                        postpone(batch);
+                    }, () -> {});
+                }
+            });
+        } catch (RejectedExecutionException full) {
+            postpone(batch);
+        }
+    }
+
+    private void copiedLarge(LetterBatch batch, @Nullable MemoryRecords complete) {
+        if (complete != null) {
+            batch.addLarge(complete);
+        } else {
+            PendingLetters tooLarge = Objects.requireNonNull(batch.removeEmptyPart());
+            hold.accept(tooLarge,
+                    "The record at offset %d is too large for %s. Raise max.message.bytes of that topic."
+                            .formatted(tooLarge.nextOffset(), partition.topic()));
+        }
+        fill(batch);
     }
 
     // ---- sending it

@@ -9,7 +9,8 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /** The letters for some records that were given up together. They are written in order. Owned by the shard. */
 final class PendingLetters {
-    private static final String PREFIX = "__dlq.errors.";
+    static final String PREFIX = "__dlq.errors.";
+
     private static final String TOPIC = PREFIX + "topic";
     private static final String PARTITION = PREFIX + "partition";
     private static final String OFFSET = PREFIX + "offset";

@@ -56,6 +56,7 @@ final class RecordCopier {
     private long nextOffset;
     private long copiedBytes;
     private boolean isAtTooLargeRecord;
+    private ByteBuffer lastBatch = ByteBuffer.allocate(0);
 
     RecordCopier(Wanted wanted) {
         this.wanted = wanted;
@@ -77,6 +78,11 @@ final class RecordCopier {
         return isAtTooLargeRecord && nextOffset == wanted.first();
     }
 
+    /** Returns the batch that was read last, which has the record that is too large, if there is one. */
+    ByteBuffer lastBatch() {
+        return lastBatch;
+    }
+
     private boolean isDone() {
         return isAtTooLargeRecord || nextOffset > wanted.last() || copiedBytes >= wanted.maxBytes();
     }
@@ -95,6 +101,7 @@ final class RecordCopier {
                 return;
             if (isCut || !batch.isIntact())
                 throw new DamagedBatch(at);
+            lastBatch = bytes.slice(at, size);
             copy(batch);
             at += size;
         }

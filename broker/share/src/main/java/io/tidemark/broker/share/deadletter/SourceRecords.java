@@ -13,6 +13,7 @@ import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.PartitionFetch;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -45,8 +46,8 @@ final class SourceRecords {
          */
         record Copied(long endOffset, Map<Long, RecordContent> byOffset) implements Result {}
 
-        /** The first one is larger than wanted. */
-        record TooLarge() implements Result {}
+        /** The first one is larger than wanted, and is in this batch. */
+        record TooLarge(ByteBuffer batch) implements Result {}
 
         /** They cannot be read now. */
         record Unavailable() implements Result {}
@@ -136,7 +137,7 @@ final class SourceRecords {
             if (region.bytes() > MAX_BATCH_BYTES)
                 throw new RecordCopier.DamagedBatch(0);
             copier.run(region);
-            callback.accept(copier.isFirstTooLarge() ? new Result.TooLarge()
+            callback.accept(copier.isFirstTooLarge() ? new Result.TooLarge(copier.lastBatch())
                     : new Result.Copied(copier.nextOffset(), copier.copied()));
         } catch (RecordCopier.DamagedBatch e) {
             if (copier.nextOffset() > wanted.first()) {

@@ -7,10 +7,12 @@ import static io.tidemark.broker.share.deadletter.DeadLetterFixture.SOURCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.id.AutomaticLetterTopic;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -21,6 +23,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The letters of a group without any config. */
 class AutomaticTopicsTest {
@@ -79,6 +82,28 @@ class AutomaticTopicsTest {
                 new SimpleRecord(new byte[valueBytes]));
         fixture.reject(0, 0, 0);
         assertThat(create(fixture)).extracting(Record::valueSize).containsExactly(valueBytes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gzip", "snappy", "lz4", "zstd"})
+    void aRecordThatOnlyFitsCompressedGoesWholeBetweenItsNeighbours(String codec) {
+        DeadLetterFixture fixture = new DeadLetterFixture();
+        byte[] value = "job ".repeat(2_500_000).getBytes(StandardCharsets.UTF_8);
+        Header[] headers = Stream.generate(() -> header("a-name-longer-than-the-prefix", "1")).limit(70)
+                .toArray(Header[]::new);
+        headers[1] = header("__dlq.errors.offset", "99");
+        headers[2] = new RecordHeader("n", null);
+        fixture.append(0, Compression.of(codec).build(), new SimpleRecord(new byte[1]),
+                new SimpleRecord(1, null, value, headers), new SimpleRecord(new byte[2]));
+        fixture.reject(0, 0, 2);
+
+        List<Record> letters = create(fixture);
+        assertThat(letters).extracting(Record::valueSize).containsExactly(1, value.length, 2);
+        assertThat(letters.get(1).hasKey()).isFalse();
+        assertThat(letters.get(1).value().equals(ByteBuffer.wrap(value))).isTrue();
+        assertThat(letters.get(1).headers()).hasSize(69 + 6).startsWith(headers[0], headers[2])
+                .contains(header("__dlq.errors.offset", "1")).doesNotContain(headers[1]);
+        assertThat(fixture.done()).isOne();
     }
 
     @Test

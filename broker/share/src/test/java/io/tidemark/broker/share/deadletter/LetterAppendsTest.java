@@ -65,7 +65,7 @@ class LetterAppendsTest {
                         LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), SocketBuffers.AUTOMATIC,
                         () -> ""));
         CompletableFuture<AppendResult> result = new CompletableFuture<>();
-        new LetterAppends(images, leader.host, calls, SystemClock.INSTANCE).append(
+        new LetterAppends(images, leader.host, calls, SystemClock.INSTANCE, Runnable::run).append(
                 new TopicIdPartition(id, 0, "dlq.a"), MemoryRecords.withRecords(Compression.NONE, letters),
                 result::complete);
         return result.get(20, TimeUnit.SECONDS);

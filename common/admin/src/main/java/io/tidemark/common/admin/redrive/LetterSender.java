@@ -1,5 +1,6 @@
 package io.tidemark.common.admin.redrive;
 
+import io.tidemark.common.admin.CommandException;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -14,5 +15,5 @@ interface LetterSender {
      * @return the records that their topics refuse, each with the reason; if there are any, nothing has happened
      */
     Map<RestoredRecord, String> send(List<RestoredRecord> records, TopicPartition letters,
-            OffsetAndMetadata progress);
+            OffsetAndMetadata progress) throws CommandException;
 }

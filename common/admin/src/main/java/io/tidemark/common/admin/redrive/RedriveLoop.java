@@ -109,8 +109,9 @@ public final class RedriveLoop {
             }
         }
         // Also if nothing was sent: a cluster forgets offsets that nobody commits for some days.
-        progress.with(List.of()).ifPresent(
-                each -> services.sender().send(List.of(), partition, each.toCommit()));
+        Optional<RunProgress.Next> unchanged = progress.with(List.of());
+        if (unchanged.isPresent())
+            services.sender().send(List.of(), partition, unchanged.get().toCommit());
     }
 
     /**

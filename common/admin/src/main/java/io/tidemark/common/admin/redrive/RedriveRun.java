@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -43,15 +42,16 @@ public final class RedriveRun {
     private static final Map<String, Object> ORIGINALS = Map
             .of(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, 128 << 10);
 
-    /** The largest record that can be sent back; the producer's buffer has as much room by default. */
-    private static final int MAX_RECORD_BYTES = 32 << 20;
+    /** The largest record that can be sent back, before compression: more than a broker takes in one request by default. */
+    private static final int MAX_RECORD_BYTES = 128 << 20;
 
     /** How long readers of committed records wait for a transaction of this command if it is killed. */
     private static final int TRANSACTION_TIMEOUT_MS = 30_000;
 
     private static final Map<String, Object> PRODUCER = Map.of(ProducerConfig.ACKS_CONFIG, "all",
             ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true, ProducerConfig.MAX_REQUEST_SIZE_CONFIG,
-            MAX_RECORD_BYTES, ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, TRANSACTION_TIMEOUT_MS);
+            MAX_RECORD_BYTES, ProducerConfig.BUFFER_MEMORY_CONFIG, MAX_RECORD_BYTES,
+            ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, TRANSACTION_TIMEOUT_MS);
 
     private final ClusterClient clusterClient;
     private final Wanted wanted;
@@ -100,13 +100,13 @@ public final class RedriveRun {
                         new Services(forLetters, originals, origins, (_, _, _) -> Map.of(), clock), report);
                 return;
             }
-            try (Producer<byte[], byte[]> producer = clusterClient
-                    .producer(with(PRODUCER, Map.of(ProducerConfig.TRANSACTIONAL_ID_CONFIG, progressGroup)),
-                            Map.of())) {
-                // Ends another run, and the transaction of one that was killed, so that the progress is read after it.
-                producer.initTransactions();
-                run(letters, new Services(forLetters, originals, origins,
-                        new TransactionalSender(producer, forLetters.groupMetadata()), clock), report);
+            Map<String, Object> settings = with(PRODUCER,
+                    Map.of(ProducerConfig.TRANSACTIONAL_ID_CONFIG, progressGroup));
+            try (CompressingSender sender = new CompressingSender(
+                    compression -> clusterClient.producer(with(settings, compression), Map.of()),
+                    forLetters.groupMetadata())) {
+                sender.begin();
+                run(letters, new Services(forLetters, originals, origins, sender, clock), report);
             }
         } catch (ProducerFencedException | InvalidProducerEpochException e) {
             throw new CommandException("Another 'groups redrive " + wanted.group() + "' has taken over", e);

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class TransactionalSender implements LetterSender {
     private final Producer<byte[], byte[]> producer;
     private final ConsumerGroupMetadata group;
+    private boolean wasTooLarge;
 
     /**
      * Creates it for a producer with a transactional id.
@@ -50,6 +51,11 @@ final class TransactionalSender implements LetterSender {
         return refused;
     }
 
+    /** Returns whether a record was refused for its size. */
+    boolean wasTooLarge() {
+        return wasTooLarge;
+    }
+
     /** Sends the records, and waits until all are in their logs or one is refused, with which the others fail. */
     private Map<RestoredRecord, String> send(List<RestoredRecord> records) {
         Map<RestoredRecord, Future<RecordMetadata>> sent = new LinkedHashMap<>();
@@ -66,6 +72,7 @@ final class TransactionalSender implements LetterSender {
             Throwable cause = failure(each.getValue());
             if (cause == null)
                 continue;
+            wasTooLarge |= cause instanceof RecordTooLargeException;
             if (isRefusal(cause))
                 refused.put(each.getKey(), String.valueOf(cause.getMessage()));
             else if (failure == null)

@@ -3,6 +3,7 @@ package io.tidemark.common.admin.redrive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,34 @@ class TransactionalSenderTest {
         assertThat(producer.consumerGroupOffsetsHistory()).singleElement()
                 .satisfies(groups -> assertThat(groups.values()).singleElement()
                         .isEqualTo(Map.of(LetterFixture.LETTERS, PROGRESS)));
+    }
+
+    @Test
+    void onlyABatchWithARecordThatGzipLeavesTooLargeIsSentWithZstd() throws Exception {
+        List<String> committedWith = new ArrayList<>();
+        CompressingSender compressing = new CompressingSender(settings -> {
+            String codec = String.valueOf(settings.get("compression.type"));
+            return new MockProducer<>(true, new RoundRobinPartitioner(), new ByteArraySerializer(),
+                    new ByteArraySerializer()) {
+                @Override
+                public synchronized Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> record) {
+                    return codec.equals("gzip") && record.value().length > 1
+                            ? CompletableFuture.failedFuture(new RecordTooLargeException()) : super.send(record);
+                }
+
+                @Override
+                public void commitTransaction() {
+                    super.commitTransaction();
+                    committedWith.add(codec);
+                }
+            };
+        }, new MockConsumer<byte[], byte[]>("earliest").groupMetadata());
+        compressing.begin();
+
+        for (String value : List.of("v", "large", "w"))
+            assertThat(compressing.send(List.of(restored(6, value)), LetterFixture.LETTERS, PROGRESS)).isEmpty();
+
+        assertThat(committedWith).containsExactly("gzip", "zstd", "gzip");
     }
 
     @Test

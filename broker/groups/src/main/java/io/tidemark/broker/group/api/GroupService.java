@@ -99,7 +99,7 @@ public final class GroupService implements BrokerService {
         if (GroupSettings.of(context.config()).offsetsRetentionMs() == GroupSettings.NO_EXPIRY)
             new PeriodicEviction(context, groups,
                     new EndOffsets(context.metadataShard(), leaders, context.images()))
-                    .schedule();
+                    .begin();
     }
 
     @Override

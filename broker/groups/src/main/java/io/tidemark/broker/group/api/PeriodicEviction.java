@@ -15,9 +15,15 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the rounds of {@link OffsetEviction} on this broker's coordinators. Its timer is on the metadata's shard. */
+/**
+ * Runs the rounds of {@link OffsetEviction} on this broker's coordinators. They follow each other closely, so that a full
+ * budget does not refuse new groups while idle ones could make room. Its timer is on the metadata's shard.
+ */
 final class PeriodicEviction implements OffsetEviction.Coordinators {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicEviction.class);
+    /** Before the first round, the coordinators load and the partitions get leaders. The order of a round needs both. */
+    private static final long FIRST_PAUSE_MS = 30_000;
+    private static final long MIN_PAUSE_MS = 1_000;
 
     private final BrokerContext context;
     private final GroupCoordinators groups;
@@ -29,21 +35,28 @@ final class PeriodicEviction implements OffsetEviction.Coordinators {
         this.ends = ends;
     }
 
+    void begin() {
+        schedule(FIRST_PAUSE_MS);
+    }
+
     /** Schedules the next round. Safe on any thread. */
-    void schedule() {
-        long intervalMs = context.config().get(GroupKeys.OFFSETS_RETENTION_CHECK_INTERVAL_MS);
-        context.metadataShard().dispatch(() -> context.metadataShard().schedule(intervalMs, this::run),
+    private void schedule(long wantedMs) {
+        long pauseMs = Math.min(wantedMs, context.config().get(GroupKeys.OFFSETS_RETENTION_CHECK_INTERVAL_MS));
+        context.metadataShard().dispatch(() -> context.metadataShard().schedule(pauseMs, () -> run(pauseMs)),
                 () -> {});
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The last stage logs any failure.
-    private void run() {
-        new OffsetEviction(this, GroupBudgets.of(context.budgets()), context.io())
-                .run(context.images().get().topics(), context.clock().wallMs()).whenComplete((_, failure) -> {
+    private void run(long pausedMs) {
+        GroupBudgets budgets = GroupBudgets.of(context.budgets());
+        new OffsetEviction(this, budgets, context.io())
+                .run(context.images().get().topics(), context.clock().wallMs()).whenComplete((evicted, failure) -> {
                     if (failure != null)
                         LOG.warn("Failed to evict the offsets of idle groups; retrying at the next check",
                                 failure);
-                    schedule();
+                    // A round that finds nothing to evict has looked at all offsets.
+                    schedule(failure != null || (evicted == 0 && budgets.isScarce()) ? 2 * pausedMs
+                            : MIN_PAUSE_MS);
                 });
     }
 

@@ -12,9 +12,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Partitions that were added to an existing topic.
+ * Partitions that were added to a topic, or with which it was created.
  *
- * @param from the first new partition
+ * @param from the first new partition; 0 in a new topic
  * @param to the number of partitions afterwards
  * @param atMs the wall-clock time at which this broker learned of them
  */
@@ -23,18 +23,19 @@ public record AddedPartitions(Uuid topicId, String topic, int from, int to, long
     static final long RECENT_MS = TimeUnit.MINUTES.toMillis(15);
 
     /** The most additions that a broker remembers. */
-    private static final int MAX_RECENT = 1_000;
+    private static final int MAX_RECENT = 10_000;
 
-    /** Returns the additions in a change, without those of mirrored topics, whose offsets come from the source. */
+    /** Returns the additions in a change, without mirrored and undeleted topics, whose offsets come with them. */
     public static List<AddedPartitions> in(ClusterDelta delta, long nowMs) {
         List<AddedPartitions> added = new ArrayList<>();
         for (TopicDelta topic : delta.topics().values()) {
             TopicImage before = topic.before();
             TopicImage after = topic.after();
-            if (before != null && after != null && after.partitions().size() > before.partitions().size()
-                    && !delta.after().mirrors().isReadOnly(after.id()))
-                added.add(new AddedPartitions(after.id(), after.name(), before.partitions().size(),
-                        after.partitions().size(), nowMs));
+            int from = before == null ? 0 : before.partitions().size();
+            if (after != null && after.partitions().size() > from
+                    && !delta.after().mirrors().isReadOnly(after.id())
+                    && !delta.before().deletions().isKept(after.id()))
+                added.add(new AddedPartitions(after.id(), after.name(), from, after.partitions().size(), nowMs));
         }
         return added;
     }
@@ -43,6 +44,10 @@ public record AddedPartitions(Uuid topicId, String topic, int from, int to, long
     public static List<AddedPartitions> recent(List<AddedPartitions> all, long nowMs) {
         return all.stream().skip(Math.max(0, all.size() - MAX_RECENT)).filter(each -> each.isRecent(nowMs))
                 .toList();
+    }
+
+    boolean isNewTopic() {
+        return from == 0;
     }
 
     boolean isRecent(long nowMs) {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.common.TopicPartition;
@@ -26,12 +27,13 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the groups that read a topic begin at offset 0 in partitions that are added to it. A consumer learns of those
- * minutes after the producers may have, and with {@code auto.offset.reset=latest} would skip what they have written.
+ * Lets groups begin at offset 0 in the partitions that are added to their topics, and in new topics. A consumer learns
+ * of those minutes after the producers may have, and with {@code auto.offset.reset=latest} would skip what they have written.
  *
  * <p>A pass over the groups commits that offset for each group with offsets in the topic. Until the pass is committed,
- * OffsetFetch answers as if it were. A group that subscribes to the topic but has no offset there may never commit, and
- * would read a stored offset 0 again after each restart. So it only gets that answer, while the addition is recent.
+ * OffsetFetch answers as if it were. A group without an offset there may never commit, and would read a stored offset 0
+ * again after each restart. So it only gets that answer, while the addition is recent, and if it had members at the time.
+ * What they subscribed to then does not count, since a client that resolves a pattern itself names the topic only later.
  */
 public final class NewPartitionOffsets {
     static final long RETRY_MS = 1_000;
@@ -43,19 +45,31 @@ public final class NewPartitionOffsets {
         NEXT_SLICE, FORGET
     }
 
+    /** The times of the first and the last addition that apply to a group. */
+    private record AdditionSpan(long firstMs, long lastMs) {
+        AdditionSpan with(AdditionSpan other) {
+            return new AdditionSpan(Math.min(firstMs, other.firstMs), Math.max(lastMs, other.lastMs));
+        }
+
+        boolean contains(AddedPartitions added) {
+            return added.atMs() >= firstMs && added.atMs() <= lastMs;
+        }
+    }
+
     private final GroupMembers members;
     private final GroupBudgets budgets;
     private final Supplier<ClusterImage> images;
 
-    /** The additions of the running pass, and of the next one. */
+    /** The additions of the running pass, of the next one, and of those that have ended. */
     private List<AddedPartitions> running = List.of();
     private final List<AddedPartitions> waiting = new ArrayList<>();
+    private List<AddedPartitions> passed = List.of();
 
     /** The group at which the next slice begins. */
     private String next = "";
 
     /** The groups that begin at 0 without a stored offset, by their ids. */
-    private final Map<String, List<AddedPartitions>> unstored = new HashMap<>();
+    private final Map<String, AdditionSpan> unstored = new HashMap<>();
 
     NewPartitionOffsets(GroupMembers members, GroupBudgets budgets, Supplier<ClusterImage> images) {
         this.members = members;
@@ -86,15 +100,19 @@ public final class NewPartitionOffsets {
         step.setSliceTimer(AdditionTimer.NEXT_SLICE, 0);
     }
 
-    /** Returns whether a group begins at 0 in a partition in which it has no committed offset. */
-    boolean beginsAtZero(String groupId, TopicPartition partition, GroupsState state) {
-        if (running.isEmpty() && unstored.isEmpty())
-            return false;
-        Predicate<AddedPartitions> applies = each -> each.contains(partition) && exists(each);
-        return unstored.getOrDefault(groupId, List.of()).stream().anyMatch(applies)
-                || Stream.concat(running.stream(), waiting.stream()).filter(applies)
-                        .anyMatch(each -> lastCommit(groupId, each, state).isPresent()
-                                || members.isSubscribed(groupId, each.topic()));
+    /** Returns the test of whether a group begins at 0 in a partition in which it has no offset. For one request. */
+    Predicate<TopicPartition> beginsAtZero(String groupId, GroupsState state) {
+        AdditionSpan span = unstored.get(groupId);
+        if (running.isEmpty() && span == null)
+            return _ -> false;
+        Map<String, List<AddedPartitions>> byTopic = Stream
+                .of(running.stream(), waiting.stream(),
+                        passed.stream().filter(each -> span != null && span.contains(each)))
+                .flatMap(each -> each).collect(Collectors.groupingBy(AddedPartitions::topic));
+        return partition -> byTopic.getOrDefault(partition.topic(), List.of()).stream()
+                .anyMatch(each -> each.contains(partition) && exists(each)
+                        && (members.isSubscribed(groupId, each.topic())
+                                || (!each.isNewTopic() && lastCommit(groupId, each, state).isPresent())));
     }
 
     /** Handles the timers of this class; returns false for any other timer. */
@@ -110,15 +128,20 @@ public final class NewPartitionOffsets {
 
     private void runSlice(CoordinatorStep<GroupsState, GroupRecord> step) {
         GroupsState state = step.newest();
-        List<AddedPartitions> existing = running.stream().filter(this::exists).toList();
+        List<AddedPartitions> existing = running.stream().filter(each -> !each.isNewTopic() && exists(each))
+                .toList();
+        AdditionSpan span = running.stream().map(NewPartitionOffsets::spanOf).reduce(AdditionSpan::with)
+                .orElseThrow();
         List<GroupRecord> records = new ArrayList<>();
         String groupId = state.groupIds().ceiling(next);
-        for (int passed = 0; groupId != null
-                && passed + records.size() < ObsoleteOffsets.PER_SLICE; groupId = state.groupIds()
+        for (int seen = 0; groupId != null
+                && seen + records.size() < ObsoleteOffsets.PER_SLICE; groupId = state.groupIds()
                         .higher(groupId)) {
+            if (members.isInUse(groupId))
+                remember(groupId, span);
             for (AddedPartitions added : existing)
                 records.addAll(initialize(groupId, added, state));
-            passed += existing.size() * (1 + state.offsets(groupId).size()) + 1;
+            seen += existing.size() * (1 + state.offsets(groupId).size()) + 1;
         }
         String rest = groupId;
         if (records.isEmpty())
@@ -138,19 +161,17 @@ public final class NewPartitionOffsets {
             step.setSliceTimer(AdditionTimer.NEXT_SLICE, RecordExpiry.PAUSE_MS);
             return;
         }
+        passed = Stream.concat(passed.stream(), running.stream()).toList();
         running = List.of();
         forget(step);
         begin(step);
     }
 
-    /** Returns the offsets to store for a group, or remembers a reader for which none can be stored. */
+    /** Returns the offsets to store for a group, and remembers it if the budget refuses some. */
     private List<OffsetCommitted> initialize(String groupId, AddedPartitions added, GroupsState state) {
         Optional<CommittedOffset> last = lastCommit(groupId, added, state);
-        if (last.isEmpty()) {
-            if (members.isSubscribed(groupId, added.topic()))
-                remember(groupId, added);
+        if (last.isEmpty())
             return List.of();
-        }
         // With the times of the group's own commit, it expires together with the others.
         CommittedOffset zero = new CommittedOffset(0, CommittedOffset.NO_LEADER_EPOCH, "",
                 last.get().commitTimestampMs(), last.get().expireTimestampMs(), last.get().topicId(),
@@ -162,18 +183,23 @@ public final class NewPartitionOffsets {
                 .map(each -> new OffsetCommitted(groupId, each, zero)).toList();
         List<OffsetCommitted> admitted = new OffsetAdmission(budgets, state, groupId, missing).admitted();
         if (admitted.size() < missing.size())
-            remember(groupId, added);
+            remember(groupId, spanOf(added));
         return admitted;
     }
 
-    private void remember(String groupId, AddedPartitions added) {
+    private static AdditionSpan spanOf(AddedPartitions added) {
+        return new AdditionSpan(added.atMs(), added.atMs());
+    }
+
+    private void remember(String groupId, AdditionSpan span) {
         if (unstored.size() < MAX_UNSTORED || unstored.containsKey(groupId))
-            unstored.computeIfAbsent(groupId, _ -> new ArrayList<>()).add(added);
+            unstored.merge(groupId, span, AdditionSpan::with);
     }
 
     private void forget(CoordinatorStep<GroupsState, GroupRecord> step) {
-        unstored.replaceAll((_, added) -> new ArrayList<>(AddedPartitions.recent(added, step.wallMs())));
-        unstored.values().removeIf(List::isEmpty);
+        unstored.values().removeIf(each -> step.wallMs() - each.lastMs() >= AddedPartitions.RECENT_MS);
+        passed = unstored.isEmpty() && running.isEmpty() ? List.of()
+                : AddedPartitions.recent(passed, step.wallMs());
         if (!unstored.isEmpty())
             step.setTimer(AdditionTimer.FORGET, AddedPartitions.RECENT_MS);
     }

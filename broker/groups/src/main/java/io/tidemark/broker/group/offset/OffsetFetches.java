@@ -58,7 +58,7 @@ final class OffsetFetches {
         Set<TopicPartition> arriving = places.pendingTargets(groupId, committed);
         OffsetFetches fetches = new OffsetFetches(places.view(groupId, committed.offsets(groupId)),
                 isStable ? isPending.or(arriving::contains) : _ -> false,
-                partition -> newPartitions.beginsAtZero(groupId, partition, committed));
+                newPartitions.beginsAtZero(groupId, committed));
         return new OffsetFetchResponseGroup().setGroupId(groupId)
                 .setTopics(request.topics() == null ? fetches.all() : fetches.requested(request.topics()));
     }

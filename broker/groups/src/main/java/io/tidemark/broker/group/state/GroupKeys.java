@@ -35,8 +35,8 @@ public final class GroupKeys implements FeatureKeys {
             .served().doc("How long the offsets of a group without members are kept.");
     public static final ConfigKey<Boolean> OFFSETS_NEW_PARTITIONS_ENABLE = TABLE
             .flag("offsets.new.partitions.enable", true).own().served()
-            .doc("Whether the groups that read a topic get offset 0 in partitions that are added to it. Otherwise"
-                    + " they begin there by their `auto.offset.reset`, as in Kafka.");
+            .doc("Whether the groups that read a topic get offset 0 in partitions that are added to it, and"
+                    + " running groups in new topics. Otherwise they begin there by their `auto.offset.reset`, as in Kafka.");
     public static final ConfigKey<Long> OFFSETS_RETENTION_CHECK_INTERVAL_MS = TABLE
             .ms("offsets.retention.check.interval.ms", 600_000L)
             .atLeast(1).served().doc("How often expired offsets are removed.");

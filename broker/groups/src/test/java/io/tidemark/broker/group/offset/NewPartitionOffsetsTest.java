@@ -37,7 +37,15 @@ class NewPartitionOffsetsTest {
     }
 
     private void addPartition() {
-        List<AddedPartitions> added = replay(partition(2));
+        announce(replay(partition(2)));
+    }
+
+    private void createTopic(Uuid id, String name) {
+        announce(replay(Events.topic(id, name), Events.created(Events.partition(id, 0, 1))));
+        fixture.runtime.passMs(1_000);
+    }
+
+    private void announce(List<AddedPartitions> added) {
         fixture.runtime.step(step -> fixture.offsets.newPartitions().add(added, step));
     }
 
@@ -109,6 +117,24 @@ class NewPartitionOffsetsTest {
 
         fixture.runtime.passMs(AddedPartitions.RECENT_MS);
         assertThat(fixture.offset("early", "orders", 2)).isEqualTo(-1);
+    }
+
+    @Test
+    void aGroupThatRunsWhileATopicIsCreatedBeginsAtZeroThereOnceItSubscribes() {
+        fixture.runtime.step(step -> fixture.members.join("by-name", step, "returns"));
+        fixture.runtime.step(step -> fixture.members.join("by-pattern", step, "orders"));
+        createTopic(new Uuid(2, 2), "returns");
+        fixture.runtime.step(step -> fixture.members.join("late", step, "returns"));
+        createTopic(new Uuid(3, 3), "refunds");
+
+        assertThat(fixture.offset("by-name", "returns", 0)).isZero();
+        assertThat(fixture.offset("late", "returns", 0)).isEqualTo(-1);
+        assertThat(fixture.offset("billing", "returns", 0)).isEqualTo(-1);
+        assertThat(fixture.offset("by-pattern", "returns", 0)).isEqualTo(-1);
+        fixture.runtime.step(step -> fixture.members.join("by-pattern", step, "orders", "returns"));
+        assertThat(fixture.offset("by-pattern", "returns", 0)).isZero();
+        assertThat(fixture.offset("by-pattern", "orders", 0)).isEqualTo(-1);
+        assertThat(stored("by-name")).isEmpty();
     }
 
     @Test

@@ -158,7 +158,7 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
             RecordSender sender = new RecordSender(producer, limits.partitions());
             ProduceRun run = new ProduceRun(lines, sender,
                     new PlacingSender(sender, placement, SystemClock.INSTANCE, err()),
-                    new TimestampCheck(settings, acceptsAnyTimestamp), err(),
+                    new TimestampCheck(settings, acceptsAnyTimestamp, SystemClock.INSTANCE), err(),
                     afterWrites);
             try (GracefulShutdown _ = new GracefulShutdown(run::stop, Duration.ZERO);
                     DelayWatch _ = DelayWatch.start(clusterClient, to.name(), sender, err())) {

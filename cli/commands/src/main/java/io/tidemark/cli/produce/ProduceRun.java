@@ -74,7 +74,8 @@ final class ProduceRun {
                 warnUnlessUtf8(text);
                 progress.onLine();
                 if (record != null) {
-                    timestamps.check(record.timestamp());
+                    timestamps.check(record.timestamp())
+                            .ifPresent(warning -> err.println("Warning: " + currentLine() + " " + warning));
                     placing.send(lines.lineNumber(), record);
                 }
                 placing.releaseBeforeWaiting(lines);
@@ -105,6 +106,7 @@ final class ProduceRun {
 
     private int conclude(ClusterClient clusterClient, @Nullable String problem) throws CommandException {
         placing.printWarnings();
+        timestamps.summary().ifPresent(total -> err.println("Warning: " + total));
         Failure failure = sender.failure();
         if (failure != null)
             throw new CommandException(lines.describe(failure.line()) + " was not written: "

@@ -108,7 +108,8 @@ public final class TopicSettings {
     private LogConfig.Tiering tiering(TopicConfig topic) {
         LogConfig.Retention local = new LogConfig.Retention(
                 local(topic, TopicKeys.LOCAL_RETENTION_MS, TopicKeys.RETENTION_MS),
-                local(topic, TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.RETENTION_BYTES));
+                local(topic, TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.RETENTION_BYTES),
+                topic.get(TopicKeys.RETENTION_FROM_ARRIVAL_ENABLE));
         LogConfig.CopyLag lag = new LogConfig.CopyLag(lag(topic, TopicKeys.REMOTE_COPY_LAG_MS, local.ms()),
                 lag(topic, TopicKeys.REMOTE_COPY_LAG_BYTES, local.bytes()));
         LogConfig.BacklogLimit backlog = new LogConfig.BacklogLimit(
@@ -135,7 +136,7 @@ public final class TopicSettings {
     private static LogConfig.Compaction compaction(TopicConfig topic) {
         return new LogConfig.Compaction(isCompacted(topic), topic.get(TopicKeys.MIN_CLEANABLE_DIRTY_RATIO),
                 topic.get(TopicKeys.MIN_COMPACTION_LAG_MS), topic.get(TopicKeys.MAX_COMPACTION_LAG_MS),
-                topic.get(TopicKeys.DELETE_RETENTION_MS));
+                topic.get(TopicKeys.DELETE_RETENTION_MS), topic.get(TopicKeys.RETENTION_FROM_ARRIVAL_ENABLE));
     }
 
     private static boolean isCompacted(TopicConfig topic) {

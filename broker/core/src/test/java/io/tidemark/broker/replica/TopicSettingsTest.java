@@ -52,6 +52,13 @@ class TopicSettingsTest {
     }
 
     @Test
+    void localRetentionAndTheLagOfCompactionCountFromTheArrival() throws Exception {
+        LogConfig config = logConfig(Events.topic(new Uuid(1, 1), "t"));
+        assertThat(config.tiering().local().isFromArrival()).isTrue();
+        assertThat(config.compaction().isFromArrival()).isTrue();
+    }
+
+    @Test
     void theSmallestValidIndexSizeAppliesToLogs() throws Exception {
         MetadataRecord all = Events.config(ConfigResourceType.CLUSTER_DEFAULT, "",
                 Map.of("log.index.size.max.bytes", "4"));

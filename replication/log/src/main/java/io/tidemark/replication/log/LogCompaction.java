@@ -138,7 +138,9 @@ public final class LogCompaction {
     }
 
     private boolean isOldEnough(Segment segment, long nowMs) throws IOException {
-        return settings().minLagMs() <= 0 || nowMs - segment.timestamps().newestMs() >= settings().minLagMs();
+        long lagMs = settings().minLagMs();
+        return lagMs <= 0 || (nowMs - segment.timestamps().newestMs() >= lagMs
+                && (!settings().isFromArrival() || nowMs - segment.timestamps().modifiedMs() >= lagMs));
     }
 
     private boolean isOverdue(int first, long nowMs) throws IOException {

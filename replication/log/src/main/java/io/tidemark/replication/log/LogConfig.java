@@ -177,10 +177,17 @@ public record LogConfig(Rolling rolling, Retention retention, Tiering tiering, C
      * @param maxLagMs {@code max.compaction.lag.ms}: the age of a record at which the log is compacted whatever its
      *     dirty share is
      * @param deleteRetentionMs {@code delete.retention.ms}: how long a tombstone is kept after its first compaction
+     * @param isFromArrival {@code retention.from.arrival.enable}: as in {@link Retention}, for {@code minLagMs}
      */
     public record Compaction(boolean isOn, double minCleanableRatio, long minLagMs, long maxLagMs,
-            long deleteRetentionMs) {
+            long deleteRetentionMs, boolean isFromArrival) {
         public static final Compaction OFF = new Compaction(false, 0.5, 0, Long.MAX_VALUE, 86_400_000L);
+
+        /** Creates settings that go by timestamps alone, as Kafka's do. */
+        public Compaction(boolean isOn, double minCleanableRatio, long minLagMs, long maxLagMs,
+                long deleteRetentionMs) {
+            this(isOn, minCleanableRatio, minLagMs, maxLagMs, deleteRetentionMs, false);
+        }
     }
 
     /**

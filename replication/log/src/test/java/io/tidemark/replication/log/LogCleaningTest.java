@@ -172,6 +172,20 @@ class LogCleaningTest {
     }
 
     @Test
+    void aBackfillIsLeftAloneForTheLagFromItsArrival() throws IOException {
+        SimpleRecord[] old = it.records("a=1", "a=" + "x".repeat(1_800));
+        it.clock.advanceMs(10_000);
+        it.append(Batches.keyed(Compression.NONE, -1, 0, false, old), AppendOrigin.CLIENT).roll();
+        it.log.reconfigure(CompactedLog.CONFIG.with(new Compaction(true, 0, 500, Long.MAX_VALUE, 1_000, false)));
+        assertThat(it.log.dirtyPart()).isNotNull();
+
+        it.log.reconfigure(CompactedLog.CONFIG.with(new Compaction(true, 0, 500, Long.MAX_VALUE, 1_000, true)));
+        assertThat(it.log.dirtyPart()).isNull();
+        it.clock.advanceMs(500);
+        assertThat(it.log.dirtyPart()).isNotNull();
+    }
+
+    @Test
     void aTableThatIsFullLeavesTheRestToTheNextCompaction() throws IOException {
         for (int i = 0; i < 30; i++) it.put("key " + i + "=old", "key " + i + "=new");
         it.roll();

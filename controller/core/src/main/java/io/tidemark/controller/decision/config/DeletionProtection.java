@@ -80,7 +80,9 @@ public final class DeletionProtection {
             return Optional.of("a further cleanup.policy");
         if (before.get(TopicKeys.REMOTE_STORAGE_ENABLE) && !after.get(TopicKeys.REMOTE_STORAGE_ENABLE))
             return Optional.of("the deletion of its remote segments");
-        if (policies.contains("delete") && before.get(TopicKeys.RETENTION_FROM_ARRIVAL_ENABLE)
+        boolean goesByAge = policies.contains("delete")
+                || (policies.contains("compact") && after.get(TopicKeys.MIN_COMPACTION_LAG_MS) > 0);
+        if (goesByAge && before.get(TopicKeys.RETENTION_FROM_ARRIVAL_ENABLE)
                 && !after.get(TopicKeys.RETENTION_FROM_ARRIVAL_ENABLE))
             return Optional.of("retention by timestamps alone");
         List<ConfigKey<Long>> limits = new ArrayList<>();

@@ -30,7 +30,9 @@ final class SchedulerMutations {
             of("never tries refused records again", 0, "HeldTargets", "retried = refused;", ""),
             of("takes records for absent that it has not read", 4, "ScheduleLookup",
                     "offsets[next] < endOffset",
-                    "offsets[next] <= endOffset"));
+                    "offsets[next] <= endOffset"),
+            new Mutation("a scheduler leaves a round open when its broker stops", ScheduledRecords.MovesRunner.class,
+                    27, SCHEDULER + "HostedSchedulers", "context.first().drain(), context.retries().drain()", ""));
 
     private SchedulerMutations() {}
 

@@ -23,6 +23,9 @@ import org.apache.kafka.common.TopicPartition;
  * missing, stay for a later run. Owned by one thread, except {@link #stop}.
  */
 public final class RedriveLoop {
+    /** Half of the default of {@code max.message.bytes}. */
+    static final int LARGE_VALUE_BYTES = 512 << 10;
+
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration STALLED = Duration.ofSeconds(30);
 
@@ -223,8 +226,22 @@ public final class RedriveLoop {
         return Optional.empty();
     }
 
-    /** Sends records in one transaction; those that are refused are left out, and the others sent again. */
+    /** A large record goes alone. It may need a second attempt, and readers of uncommitted records see an aborted one. */
     private void send(RunProgress progress, List<RestoredRecord> records) throws CommandException {
+        int from = 0;
+        for (int i = 0; i < records.size(); i++) {
+            byte[] value = records.get(i).record().value();
+            if (value != null && value.length >= LARGE_VALUE_BYTES) {
+                sendTogether(progress, records.subList(from, i));
+                sendTogether(progress, records.subList(i, i + 1));
+                from = i + 1;
+            }
+        }
+        sendTogether(progress, records.subList(from, records.size()));
+    }
+
+    /** Sends records in one transaction; those that are refused are left out, and the others sent again. */
+    private void sendTogether(RunProgress progress, List<RestoredRecord> records) throws CommandException {
         List<RestoredRecord> accepted = new ArrayList<>(records);
         while (!accepted.isEmpty()) {
             List<DeadLetter> letters = accepted.stream().map(RestoredRecord::letter).toList();

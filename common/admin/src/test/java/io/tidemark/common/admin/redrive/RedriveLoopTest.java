@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -40,6 +41,7 @@ class RedriveLoopTest {
     private static final class Destination implements LetterSender {
         private final List<Long> origins = new ArrayList<>();
         private final Map<Long, String> refused = new HashMap<>();
+        private final List<Integer> sizes = new ArrayList<>();
         private OffsetAndMetadata progress = new OffsetAndMetadata(0);
         private int transactionsLeft = Integer.MAX_VALUE;
 
@@ -56,6 +58,7 @@ class RedriveLoopTest {
             }
             if (notTaken.isEmpty()) {
                 records.forEach(each -> origins.add(each.letter().origin().offset()));
+                sizes.add(records.size());
                 progress = committed;
             }
             return notTaken;
@@ -183,6 +186,20 @@ class RedriveLoopTest {
         assertThat(run().skipped()).isZero();
         assertThat(destination.origins).containsExactly(4L, 5L);
         assertThat(destination.progress).isEqualTo(new OffsetAndMetadata(3));
+    }
+
+    @Test
+    void aLargeRecordHasATransactionOfItsOwn() throws Exception {
+        write(5);
+        originals.log(LetterFixture.ORDERS, 0, 5,
+                IntStream.range(0, 5).mapToObj(i -> LetterFixture.record(LetterFixture.ORDERS, i, 0, "k",
+                        "v".repeat(i == 2 ? RedriveLoop.LARGE_VALUE_BYTES : 1), Map.of())).toList());
+
+        run();
+        run();
+
+        assertThat(destination.sizes).startsWith(2, 1, 2);
+        assertThat(destination.origins).containsExactly(0L, 1L, 2L, 3L, 4L);
     }
 
     @Test

@@ -117,7 +117,8 @@ final class DeliveryRound {
             callback.accept(new RoundCompleted(0, plan.handled()));
             return;
         }
-        writeDeadlineMs = parts.context().clock().monotonicMs() + parts.context().transactionTimeoutMs() / 3 * 2;
+        writeDeadlineMs = parts.context().clock().monotonicMs()
+                + parts.context().transactionTimeoutMs() / 3 * 2;
         producer.write(parts.id(), claims, _ -> false, written -> {
             if (written.error() == Errors.NONE && written.baseOffset() >= 0)
                 awaitReplay(plan, written.baseOffset() + claims.size());

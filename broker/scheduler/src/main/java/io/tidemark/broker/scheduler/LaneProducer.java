@@ -214,8 +214,9 @@ final class LaneProducer {
             return partitionOf(response).errorCode();
         }, (_, elapsedMs) -> elapsedMs < RETRY_FOR_MS || persists.test(inDoubt.get() > 0),
                 (error, response) -> callback.accept(
-                response == null ? new WriteOutcome(error, error.name(), -1, Map.of(), inDoubt.get() == 0)
-                        : outcome(error, partitionOf(response), inDoubt.get() == 0)));
+                        response == null
+                                ? new WriteOutcome(error, error.name(), -1, Map.of(), inDoubt.get() == 0)
+                                : outcome(error, partitionOf(response), inDoubt.get() == 0)));
     }
 
     /** Only its message tells a disk that has no room from one that has failed during the append. */
@@ -274,7 +275,8 @@ final class LaneProducer {
                         .setProducerEpoch(producerEpoch).setCommitted(commits),
                 response -> ((EndTxnResponseData) response).errorCode(),
                 (error, elapsedMs) -> elapsedMs < RETRY_FOR_MS
-                        || (error != Errors.CONCURRENT_TRANSACTIONS && elapsedMs < context.transactionTimeoutMs()),
+                        || (error != Errors.CONCURRENT_TRANSACTIONS
+                                && elapsedMs < context.transactionTimeoutMs()),
                 callback);
     }
 

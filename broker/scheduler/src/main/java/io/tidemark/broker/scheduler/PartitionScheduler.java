@@ -144,7 +144,8 @@ final class PartitionScheduler {
                 .setNowMs(isTimeKnown() ? nowMs : 0).setPaused(isPaused())
                 .setUnreadable(parts.replay().problem() != null)
                 .setProblem(
-                        Stream.of(parts.replay().problem(), parts.obstacle(), first.problem(), retries.problem())
+                        Stream.of(parts.replay().problem(), parts.obstacle(), first.problem(),
+                                retries.problem())
                                 .filter(Objects::nonNull).findFirst().orElse(""))
                 .build();
     }

@@ -32,7 +32,8 @@ public record SchedulerContext(MetadataCache images, Clock clock, Randomness ran
     public record LaneResources(Peers peers, int maxRounds, AtomicInteger freeRounds, BacklogPace pace,
             CompletableFuture<Void> drained) {
         public LaneResources(Peers peers, int maxRounds) {
-            this(peers, maxRounds, new AtomicInteger(maxRounds), new BacklogPace(), new CompletableFuture<>());
+            this(peers, maxRounds, new AtomicInteger(maxRounds), new BacklogPace(),
+                    new CompletableFuture<>());
         }
 
         boolean tryBeginRound() {

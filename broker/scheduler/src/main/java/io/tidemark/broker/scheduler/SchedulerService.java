@@ -66,7 +66,8 @@ public final class SchedulerService implements BrokerService {
         try {
             schedulers.drain().get(MAX_STOP_DELAY_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("Timed out after {} ms waiting for the deliveries of schedules to end", MAX_STOP_DELAY_MS);
+            LOG.warn("Timed out after {} ms waiting for the deliveries of schedules to end",
+                    MAX_STOP_DELAY_MS);
         }
     }
 

@@ -52,7 +52,8 @@ class TimestampCheckTest {
     }
 
     private boolean isWarned(Map<String, String> topic) throws MalformedLine {
-        return new TimestampCheck(new ResourceSettings(topic), true, clock).check(clock.wallMs() - 200 * HOUR_MS)
+        return new TimestampCheck(new ResourceSettings(topic), true, clock)
+                .check(clock.wallMs() - 200 * HOUR_MS)
                 .isPresent();
     }
 }

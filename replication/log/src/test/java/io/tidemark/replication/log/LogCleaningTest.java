@@ -176,10 +176,12 @@ class LogCleaningTest {
         SimpleRecord[] old = it.records("a=1", "a=" + "x".repeat(1_800));
         it.clock.advanceMs(10_000);
         it.append(Batches.keyed(Compression.NONE, -1, 0, false, old), AppendOrigin.CLIENT).roll();
-        it.log.reconfigure(CompactedLog.CONFIG.with(new Compaction(true, 0, 500, Long.MAX_VALUE, 1_000, false)));
+        it.log.reconfigure(
+                CompactedLog.CONFIG.with(new Compaction(true, 0, 500, Long.MAX_VALUE, 1_000, false)));
         assertThat(it.log.dirtyPart()).isNotNull();
 
-        it.log.reconfigure(CompactedLog.CONFIG.with(new Compaction(true, 0, 500, Long.MAX_VALUE, 1_000, true)));
+        it.log.reconfigure(
+                CompactedLog.CONFIG.with(new Compaction(true, 0, 500, Long.MAX_VALUE, 1_000, true)));
         assertThat(it.log.dirtyPart()).isNull();
         it.clock.advanceMs(500);
         assertThat(it.log.dirtyPart()).isNotNull();

@@ -41,7 +41,8 @@ final class PeriodicEviction implements OffsetEviction.Coordinators {
 
     /** Schedules the next round. Safe on any thread. */
     private void schedule(long wantedMs) {
-        long pauseMs = Math.min(wantedMs, context.config().get(GroupKeys.OFFSETS_RETENTION_CHECK_INTERVAL_MS));
+        long pauseMs = Math.min(wantedMs,
+                context.config().get(GroupKeys.OFFSETS_RETENTION_CHECK_INTERVAL_MS));
         context.metadataShard().dispatch(() -> context.metadataShard().schedule(pauseMs, () -> run(pauseMs)),
                 () -> {});
     }
@@ -50,7 +51,8 @@ final class PeriodicEviction implements OffsetEviction.Coordinators {
     private void run(long pausedMs) {
         GroupBudgets budgets = GroupBudgets.of(context.budgets());
         new OffsetEviction(this, budgets, context.io())
-                .run(context.images().get().topics(), context.clock().wallMs()).whenComplete((evicted, failure) -> {
+                .run(context.images().get().topics(), context.clock().wallMs())
+                .whenComplete((evicted, failure) -> {
                     if (failure != null)
                         LOG.warn("Failed to evict the offsets of idle groups; retrying at the next check",
                                 failure);

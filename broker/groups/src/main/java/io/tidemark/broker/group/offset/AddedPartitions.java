@@ -35,7 +35,8 @@ public record AddedPartitions(Uuid topicId, String topic, int from, int to, long
             if (after != null && after.partitions().size() > from
                     && !delta.after().mirrors().isReadOnly(after.id())
                     && !delta.before().deletions().isKept(after.id()))
-                added.add(new AddedPartitions(after.id(), after.name(), from, after.partitions().size(), nowMs));
+                added.add(new AddedPartitions(after.id(), after.name(), from, after.partitions().size(),
+                        nowMs));
         }
         return added;
     }

@@ -116,6 +116,7 @@ final class LetterBatch {
     }
 
     MemoryRecords records() {
-        return large != null ? large : MemoryRecords.withRecords(Compression.NONE, letters.toArray(SimpleRecord[]::new));
+        return large != null ? large
+                : MemoryRecords.withRecords(Compression.NONE, letters.toArray(SimpleRecord[]::new));
     }
 }

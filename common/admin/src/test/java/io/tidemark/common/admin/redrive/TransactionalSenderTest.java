@@ -73,7 +73,8 @@ class TransactionalSenderTest {
                 @Override
                 public synchronized Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> record) {
                     return codec.equals("gzip") && record.value().length > 1
-                            ? CompletableFuture.failedFuture(new RecordTooLargeException()) : super.send(record);
+                            ? CompletableFuture.failedFuture(new RecordTooLargeException())
+                            : super.send(record);
                 }
 
                 @Override
@@ -86,7 +87,8 @@ class TransactionalSenderTest {
         compressing.begin();
 
         for (String value : List.of("v", "large", "w"))
-            assertThat(compressing.send(List.of(restored(6, value)), LetterFixture.LETTERS, PROGRESS)).isEmpty();
+            assertThat(compressing.send(List.of(restored(6, value)), LetterFixture.LETTERS, PROGRESS))
+                    .isEmpty();
 
         assertThat(committedWith).containsExactly("gzip", "zstd", "gzip");
     }

@@ -171,7 +171,8 @@ public final class TopicKeys {
             .doc("Whether requests are refused that delete the topic, delete its records or shorten its retention.");
     public static final ConfigKey<Boolean> RETENTION_FROM_ARRIVAL_ENABLE = TABLE
             .inheriting("retention.from.arrival.enable", LogKeys.LOG_RETENTION_FROM_ARRIVAL_ENABLE).own()
-            .served().doc("Whether `retention.ms`, `local.retention.ms` and `min.compaction.lag.ms` count from a"
+            .served()
+            .doc("Whether `retention.ms`, `local.retention.ms` and `min.compaction.lag.ms` count from a"
                     + " record's arrival if its timestamp is older.");
     public static final ConfigKey<String> MIN_ACKS = TABLE.inheriting("min.acks", ReplicationKeys.MIN_ACKS)
             .own().served()

@@ -118,7 +118,7 @@ final class DeliveryRound {
             return;
         }
         writeDeadlineMs = parts.context().clock().monotonicMs()
-                + parts.context().transactionTimeoutMs() / 3 * 2;
+                + parts.context().transactionTimeoutMs() * 2L / 3;
         producer.write(parts.id(), claims, _ -> false, written -> {
             if (written.error() == Errors.NONE && written.baseOffset() >= 0)
                 awaitReplay(plan, written.baseOffset() + claims.size());

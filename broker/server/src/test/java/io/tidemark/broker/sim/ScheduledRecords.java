@@ -153,7 +153,8 @@ public final class ScheduledRecords implements Workload {
                                             in.scheduler.clock().monotonicMs() + COMPARED_AFTER_MS),
                                     in.random.fork("scheduler of " + incarnation), io,
                                     budget, () -> {},
-                                    hasDefaultTiming() ? PRODUCT_TRANSACTION_TIMEOUT_MS : TRANSACTION_TIMEOUT_MS,
+                                    hasDefaultTiming() ? PRODUCT_TRANSACTION_TIMEOUT_MS
+                                            : TRANSACTION_TIMEOUT_MS,
                                     writers,
                                     new LaneResources(peers.get(), 2),
                                     new LaneResources(peers.get(), 1)),

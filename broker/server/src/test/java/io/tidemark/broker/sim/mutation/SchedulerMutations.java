@@ -31,8 +31,10 @@ final class SchedulerMutations {
             of("takes records for absent that it has not read", 4, "ScheduleLookup",
                     "offsets[next] < endOffset",
                     "offsets[next] <= endOffset"),
-            new Mutation("a scheduler leaves a round open when its broker stops", ScheduledRecords.MovesRunner.class,
-                    27, SCHEDULER + "HostedSchedulers", "context.first().drain(), context.retries().drain()", ""));
+            new Mutation("a scheduler leaves a round open when its broker stops",
+                    ScheduledRecords.MovesRunner.class,
+                    27, SCHEDULER + "HostedSchedulers", "context.first().drain(), context.retries().drain()",
+                    ""));
 
     private SchedulerMutations() {}
 

@@ -98,6 +98,21 @@ class RemoteCompactionTest {
     }
 
     @Test
+    void aBackfillIsLeftAloneForTheLagFromItsArrival() {
+        long lagMs = 600_000;
+        replica = new TieredReplica(
+                CONFIG.with(new Compaction(true, 0, lagMs, Long.MAX_VALUE, DELETE_RETENTION_MS, true)));
+        replica.lead(1);
+        for (int i = 0; i < 200; i++)
+            write(Compression.NONE,
+                    new SimpleRecord(replica.nowMs() - 2 * lagMs, Utils.utf8("k"), new byte[50]));
+        replica.settle();
+        assertThat(keysInTheLog()).hasSize(200);
+        replica.it.passMs(2 * lagMs);
+        assertThat(keysInTheLog()).hasSizeLessThan(100);
+    }
+
+    @Test
     void aTombstoneStaysForItsRetentionAfterTheValueHasLeftStoreAndDisk() throws IOException {
         replica.lead(1);
         write("deleted", false);

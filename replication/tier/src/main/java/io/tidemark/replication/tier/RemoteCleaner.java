@@ -51,7 +51,8 @@ final class RemoteCleaner {
         Compaction compaction = config.compaction();
         List<RemoteSegment> dirty = log.segmentsFrom(log.cleaned().endOffset()).stream()
                 .takeWhile(each -> compaction.minLagMs() <= 0
-                        || nowMs - each.maxTimestampMs() >= compaction.minLagMs())
+                        || nowMs - Math.max(each.maxTimestampMs(),
+                                compaction.isFromArrival() ? each.arrivalMs() : 0) >= compaction.minLagMs())
                 .toList();
         long expiredBelow = log.cleaned().expiredBelow(compaction.deleteRetentionMs(), nowMs);
         if ((expiredBelow == 0 && !isDirtyEnough(log, dirty, compaction, nowMs))

@@ -91,7 +91,7 @@ class MirrorFailoverIT {
         west.assertHas("orders", "0:a", "1:b", "4:c");
         assertThat(west.run("consume orders --group billing --isolation read_committed --max 1"))
                 .startsWith("b\n");
-        assertThat(west.run(registration("Second", westRegistry))).contains("with id 2");
+        assertThat(west.run(registration("Second", westRegistry))).contains("with id 1000001");
         west.create("returns", "r");
     }
 
@@ -125,12 +125,12 @@ class MirrorFailoverIT {
         page.run(Section.FAIL_BACK);
         assertThat(east.run("consume orders --group billing --isolation read_committed --max 1"))
                 .startsWith("c\n");
-        assertThat(east.run(registration("Third", eastRegistry))).contains("with id 3");
+        assertThat(east.run(registration("Third", eastRegistry))).contains("with id 1000002");
         east.write("returns", "s");
         commit(east, "orders", "d");
 
         west.await("consume orders --isolation read_committed --until-end", "^a\nb\nc\nd\n$");
-        west.await("schemas get --id 3 --registry " + westRegistry, "Third");
+        west.await("schemas get --id 1000002 --registry " + westRegistry, "Third");
         west.assertHas("returns", "0:r", "1:s");
         west.run(STATUS + " --wait 60s");
         assertThat(EqualBatches.await(east.cluster().logDirectory(1), west.cluster().logDirectory(1),

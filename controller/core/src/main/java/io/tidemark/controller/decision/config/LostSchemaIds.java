@@ -15,6 +15,7 @@ import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.UuidValue;
 import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.port.Randomness;
 import io.tidemark.controller.decision.partition.UncleanElections;
 import java.util.List;
 import java.util.Objects;
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
  * name them. It loses all when it is deleted, and the newest by an unclean election, a failover or a restore.
  */
 public final class LostSchemaIds {
+    private static final int RESTORE_SPREAD = 20 * RegistryTopic.ID_BLOCK;
+
     private LostSchemaIds() {}
 
     /** Returns the records of any decision, and after them those that an unclean election among them requires. */
@@ -45,11 +48,22 @@ public final class LostSchemaIds {
 
     /** Returns the records that must be committed when a topic loses records; none for any other topic. */
     public static List<MetadataRecord> skip(ClusterImage image, String topic) {
+        return skip(image, topic, RegistryTopic.ID_BLOCK);
+    }
+
+    /** A point may be restored more than once, and no cluster knows of the others. So each begins at another id. */
+    public static List<MetadataRecord> skipAfterRestore(ClusterImage image, String topic,
+            Randomness randomness) {
+        return topic.equals(RegistryTopic.NAME)
+                ? skip(image, topic, RegistryTopic.ID_BLOCK + randomness.nextInt(RESTORE_SPREAD)) : List.of();
+    }
+
+    private static List<MetadataRecord> skip(ClusterImage image, String topic, int ids) {
         if (!topic.equals(RegistryTopic.NAME))
             return List.of();
         ConfigKey<Integer> key = InternalTopicKeys.SCHEMA_ID_FLOOR;
         long floor = key.valueIn(image.configs().of(ConfigResource.CLUSTER_DEFAULT)::value).orElse(0);
-        long raised = Math.min(floor + RegistryTopic.ID_BLOCK, Integer.MAX_VALUE);
+        long raised = Math.min(floor + ids, Integer.MAX_VALUE);
         return List.of(MetadataRecord.newBuilder()
                 .setConfigChanged(ConfigChanged.newBuilder().setType(ConfigResourceType.CLUSTER_DEFAULT)
                         .addEntries(

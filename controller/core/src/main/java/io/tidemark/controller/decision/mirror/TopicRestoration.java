@@ -111,7 +111,8 @@ record TopicRestoration(MirrorBatch batch, DecisionContext context) {
         return batch
                 .add(TopicTransitions.recordsWithNewEpochs(batch.image(), topic, finished(state, target),
                         _ -> true))
-                .or(() -> batch.add(LostSchemaIds.skip(batch.image(), topic.name())))
+                .or(() -> batch.add(
+                        LostSchemaIds.skipAfterRestore(batch.image(), topic.name(), context.randomness())))
                 .or(() -> restoreTiering(target));
     }
 

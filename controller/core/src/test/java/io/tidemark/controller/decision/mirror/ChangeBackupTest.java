@@ -110,12 +110,21 @@ class ChangeBackupTest {
     }
 
     @Test
-    void aRestoreSkipsTheSchemaIdsThatCameAfterItsPointOnce() {
+    void eachRestoreSkipsOtherSchemaIdsAndARepetitionNone() {
         target.setName("_schemas");
         create();
-        assertThat(List.of(finish(Era.firstEpoch(2)), finish(Era.firstEpoch(2)))).containsOnly("");
-        assertThat(image.configs().of(ConfigResource.CLUSTER_DEFAULT).values())
-                .containsEntry("schema.id.floor", "1000000");
+        ClusterImage begun = image;
+        int first = finishSchemas();
+        assertThat(first).isGreaterThanOrEqualTo(1_000_000).isEqualTo(finishSchemas());
+
+        image = begun;
+        assertThat(finishSchemas()).isGreaterThanOrEqualTo(1_000_000).isNotEqualTo(first);
+    }
+
+    private int finishSchemas() {
+        assertThat(finish(Era.firstEpoch(2))).isEmpty();
+        return Integer.parseInt(Objects
+                .requireNonNull(image.configs().of(ConfigResource.CLUSTER_DEFAULT).value("schema.id.floor")));
     }
 
     @Test

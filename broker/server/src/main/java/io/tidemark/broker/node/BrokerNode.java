@@ -450,4 +450,9 @@ final class BrokerNode {
                     e);
         }
     }
+
+    /** Safe on any thread. */
+    int voters() {
+        return images.get().quorum().voters().size();
+    }
 }

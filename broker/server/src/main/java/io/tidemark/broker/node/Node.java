@@ -17,6 +17,7 @@ import io.tidemark.replication.directory.KafkaDirectories;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -143,6 +144,11 @@ public final class Node {
     /** Returns one sentence for each reason why the node is not ready. Safe on any thread that may block. */
     public List<String> notReadyBecause() {
         return monitoring.notReadyBecause();
+    }
+
+    /** Returns the number of voters that the broker knows; nothing without a broker. Called after the start. */
+    public OptionalInt voters() {
+        return broker == null ? OptionalInt.empty() : OptionalInt.of(broker.voters());
     }
 
     private String controllers() {

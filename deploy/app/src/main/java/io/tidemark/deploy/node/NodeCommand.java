@@ -50,6 +50,7 @@ public final class NodeCommand extends ConsoleCommand {
         FileCheck check = FileCheck.of(NodeProcess.configLoader().check(file, overrides, config -> {
             new LoginChecks(config).run();
             new SecurityGuard(config, OsDisk.INSTANCE).check();
+            new SingleNodeHistory(StateFolder.ofProcess(), file, overrides, config).check();
         }));
         if (isJson)
             new JsonLines(out()).write(check);

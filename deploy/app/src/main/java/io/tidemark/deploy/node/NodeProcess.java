@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +33,7 @@ import org.slf4j.LoggerFactory;
 /** A process that runs one node until SIGTERM or SIGINT, or until a fatal error. */
 public final class NodeProcess {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
+    private static final int VOTERS_INTERVAL_S = 2;
 
     private final Path file;
     private final Map<String, String> overrides;
@@ -74,6 +76,8 @@ public final class NodeProcess {
                 container.onServing(config, node::notReadyBecause, out);
             out.flush();
             probeNativeCalls(config);
+            if (container == null)
+                recordVoters(node, history(config));
             mayEnd.await();
         } catch (NodeStartException e) {
             LOG.debug("Failed to start the node", e);
@@ -88,6 +92,19 @@ public final class NodeProcess {
             stopped.countDown();
         }
         requireNoFatalError();
+    }
+
+    /** Returns when the node may end, or at once for a node whose file names other voters. */
+    private void recordVoters(Node node, SingleNodeHistory history) throws InterruptedException {
+        if (!history.applies())
+            return;
+        do
+            node.voters().ifPresent(history::record);
+        while (!mayEnd.await(VOTERS_INTERVAL_S, TimeUnit.SECONDS));
+    }
+
+    private SingleNodeHistory history(NodeConfig config) {
+        return new SingleNodeHistory(StateFolder.ofProcess(), file, overrides, config);
     }
 
     /** On a thread of its own, so that a slow disk delays neither the start nor the stop. */
@@ -108,6 +125,11 @@ public final class NodeProcess {
         List<Path> directories = KafkaStorage.directories(config);
         HostChecks.ofProcess().warnings(directories).forEach(LOG::warn);
         KnownVolumes.ofProcess().check(directories);
+        try {
+            history(config).check();
+        } catch (ConfigException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
+        }
         return config;
     }
 

@@ -9,6 +9,7 @@ import io.tidemark.deploy.storage.KafkaStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.slf4j.Logger;
@@ -46,7 +47,7 @@ final class SingleNodeHistory {
 
     /** Returns whether the node forms a cluster by itself when it starts empty. */
     boolean applies() {
-        return config.voters().size() == 1 && config.voters().getFirst().id() == config.nodeId();
+        return config.voters().size() == 1 && config.voters().getFirst().nodeId() == config.nodeId();
     }
 
     void check() throws ConfigException {
@@ -75,8 +76,9 @@ final class SingleNodeHistory {
     }
 
     private ConfigException refusal(String reasonAndRemedy) {
-        return new ConfigException("The node is empty and would form a new cluster, but " + reasonAndRemedy
-                + ". To form a new cluster, delete " + entry + ".");
+        return new ConfigException(
+                List.of("The node is empty and would form a new cluster, but " + reasonAndRemedy
+                        + ". To form a new cluster, delete " + entry + "."));
     }
 
     /** Called repeatedly while the node serves. */
@@ -90,8 +92,10 @@ final class SingleNodeHistory {
                     config.metadataLogDir().toAbsolutePath().toString()));
         } catch (IOException e) {
             if (voters > 1)
-                LOG.warn("Failed to write {}: {}. Name the other voters in controller.quorum.bootstrap.servers,"
-                        + " or this node would form a new cluster if it lost its disk", entry, IoReason.of(e));
+                LOG.warn(
+                        "Failed to write {}: {}. Name the other voters in controller.quorum.bootstrap.servers,"
+                                + " or this node would form a new cluster if it lost its disk",
+                        entry, IoReason.of(e));
         }
     }
 }

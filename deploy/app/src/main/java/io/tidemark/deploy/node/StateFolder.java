@@ -26,7 +26,8 @@ record StateFolder(Path path) {
     }
 
     Path fileOf(String kind, String subject) {
-        return path.resolve(prefixOf(kind) + UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8)));
+        return path
+                .resolve(prefixOf(kind) + UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static String prefixOf(String kind) {

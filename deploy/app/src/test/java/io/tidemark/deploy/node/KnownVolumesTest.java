@@ -25,7 +25,7 @@ class KnownVolumesTest {
         state = root.resolve("state");
         volume = root.resolve("volume");
         data = volume.resolve("data");
-        volumes = new KnownVolumes(state,
+        volumes = new KnownVolumes(new StateFolder(state),
                 path -> mounted.stream().filter(path::startsWith).findAny().orElse(Path.of("/")));
         mounted.add(volume);
     }

@@ -86,7 +86,7 @@
     <it.pattern>**/*IT.java</it.pattern>
     <skipOlderClients>false</skipOlderClients>
     <coverage.agent></coverage.agent>
-    <!-- Longer campaigns are asked for with -Dcampaign=NAME; see docs/internals/testing.md. -->
+    <!-- -Dcampaign=NAME runs the long forms of a group of tests; see docs/internals/testing.md. -->
     <campaign></campaign>
 
     <netty.version>4.2.22.Final</netty.version>
@@ -852,6 +852,8 @@
         </property>
       </activation>
       <properties>
+        <!-- Surefire runs only the tests with this tag. -->
+        <groups>${campaign}</groups>
         <surefire.forkCount>1</surefire.forkCount>
         <it.forkCount>1</it.forkCount>
         <surefire.compiler>4</surefire.compiler>

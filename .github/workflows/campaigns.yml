@@ -9,30 +9,14 @@ permissions:
   contents: read
 
 jobs:
-  list:
-    runs-on: ubuntu-24.04
-    outputs:
-      campaigns: ${{ steps.list.outputs.campaigns }}
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      # Those that are left out need version 1 of cgroups, or Debian, which GitHub's machines do not have.
-      - id: list
-        run: |
-          all=$(scripts/test --campaigns)
-          names=$(grep -vxE 'rehearsal|kubernetes|linux' <<< "$all")
-          echo "campaigns=$(jq --compact-output --null-input --raw-input '[inputs]' <<< "$names")" >> "$GITHUB_OUTPUT"
-
   campaign:
-    needs: list
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 360
     strategy:
       fail-fast: false
-      max-parallel: 8
       matrix:
-        campaign: ${{ fromJSON(needs.list.outputs.campaigns) }}
+        # The campaign release needs Debian and version 1 of cgroups, which GitHub's machines do not have.
+        campaign: [simulations, processes, clients]
     steps:
       - uses: actions/checkout@v7
         with:
@@ -44,11 +28,14 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
       - env:
           CAMPAIGN: ${{ matrix.campaign }}
         run: >-
           sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository"
-          .ci/run --campaign "$CAMPAIGN" --only
+          .ci/run --campaign "$CAMPAIGN"
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

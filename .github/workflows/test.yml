@@ -26,6 +26,9 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
       - name: Run all tests, as root, which networks and loop devices need
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
       - if: failure()

@@ -75,7 +75,7 @@
       <activation>
         <property>
           <name>campaign</name>
-          <value>scale</value>
+          <value>simulations</value>
         </property>
       </activation>
       <properties>

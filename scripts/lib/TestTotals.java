@@ -22,6 +22,8 @@ import javax.xml.stream.XMLStreamReader;
 final class TestTotals {
     private static final int MODULE_DEPTH = 2;
     private static final String TIMES = "target/test/times.txt";
+    /** The reason that {@code Campaign.Only} gives. Such a skip needs no entry in the list. */
+    private static final String CAMPAIGN_ONLY = "runs only in its campaign";
 
     private final Optional<AllowedSkips> allowedSkips;
     private final List<ClassTime> times = new ArrayList<>();
@@ -141,7 +143,7 @@ final class TestTotals {
     private void skip(String reason) {
         Optional<AllowedSkips> refusing = allowedSkips
                 .filter(list -> !list.allows(testClass, testName) && !list.allows(suite, testName));
-        if (refusing.isEmpty()) {
+        if (refusing.isEmpty() || reason.contains(CAMPAIGN_ONLY)) {
             print("skipped", reason);
             return;
         }

@@ -2,7 +2,7 @@
 # Sourced after java.sh: the distributions of earlier releases.
 
 # The release that tests of upgrades begin with, unless they are given another one.
-released=3d0ece19
+released=4e899b5ec
 
 # distribution_of DIR|COMMIT: prints the directory of a distribution; builds a commit of this clone the first time.
 distribution_of() {

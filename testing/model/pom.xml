@@ -80,7 +80,7 @@
       <activation>
         <property>
           <name>campaign</name>
-          <value>model</value>
+          <value>simulations</value>
         </property>
       </activation>
       <properties>

@@ -8,6 +8,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -15,13 +16,14 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** Checks that the cost of an operation does not grow with the list that it fills. */
 public final class LevelCost {
     private static final int ROUNDS_PER_BOUND = 20;
-    private static final int ROUNDS = Seeds.isCampaign("bounds") ? 10 * ROUNDS_PER_BOUND
+    private static final int ROUNDS = Campaign.isRunning() ? 10 * ROUNDS_PER_BOUND
             : ROUNDS_PER_BOUND + 3;
 
     private static long calls;
 
     /** Marks a test that uses this class. Such tests run one at a time, since they share the count. */
     @Test
+    @Tag(Campaign.SIMULATIONS)
     @ExtendWith(CountedCalls.class)
     @ResourceLock("LevelCost")
     @Target(ElementType.METHOD)

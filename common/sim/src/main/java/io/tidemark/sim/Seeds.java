@@ -2,7 +2,7 @@ package io.tidemark.sim;
 
 /**
  * Runs tests with many seeds, and names the seed of a failure. A test with a campaign runs a few seeds in a run of all
- * tests and many in its campaign; the system properties {@code seed}, {@code seeds} and {@code firstSeed} select others
+ * tests and many in its {@link Campaign}; the system properties {@code seed}, {@code seeds} and {@code firstSeed} select others
  * (docs/internals/testing.md).
  */
 public final class Seeds {
@@ -13,11 +13,6 @@ public final class Seeds {
     }
 
     private Seeds() {}
-
-    /** Returns whether {@code -Dcampaign} names this campaign. */
-    public static boolean isCampaign(String name) {
-        return name.equals(System.getProperty("campaign"));
-    }
 
     /** Returns whether {@code -Dseed} selects a single seed, usually one that has failed. */
     static boolean isReplay() {
@@ -31,9 +26,9 @@ public final class Seeds {
      * @param longRun the number of seeds in the campaign
      * @return the number of seeds that were run
      */
-    public static int forEach(String campaign, int everyDay, int longRun, SeededTest test) {
+    public static int forEach(int everyDay, int longRun, SeededTest test) {
         long first = isReplay() ? Long.getLong("seed", 0) : Long.getLong("firstSeed", 0);
-        int count = isReplay() ? 1 : Integer.getInteger("seeds", isCampaign(campaign) ? longRun : everyDay);
+        int count = isReplay() ? 1 : Integer.getInteger("seeds", Campaign.isRunning() ? longRun : everyDay);
         for (long seed = first; seed < first + count; seed++)
             run(seed, " (-Dseed=" + seed + " repeats it)", test);
         return count;

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class SeedsTest {
     @Test
     void aFailureNamesItsSeedAndHowToRepeatIt() {
-        assertThatThrownBy(() -> Seeds.forEach("none", 1, 1, seed -> {
+        assertThatThrownBy(() -> Seeds.forEach(1, 1, seed -> {
             throw new IllegalStateException("broken");
         })).isInstanceOf(AssertionError.class)
                 .hasMessageMatching("seed (\\d+) \\(-Dseed=\\1 repeats it\\): .*broken");

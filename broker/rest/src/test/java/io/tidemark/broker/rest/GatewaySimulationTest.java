@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.broker.rest.SimulatedGateway.JsonAnswer;
 import io.tidemark.broker.rest.read.ReadOptions;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
 import io.tidemark.sim.SimulatedProcess;
@@ -23,9 +24,11 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two gateways, with clients that choose one for each call, while leaders move, connections break and quotas delay. */
+@Tag(Campaign.SIMULATIONS)
 class GatewaySimulationTest {
     private static final long MAX_STEPS = 10_000_000;
     /** The listener closes a connection whose call takes a minute. */
@@ -144,7 +147,7 @@ class GatewaySimulationTest {
 
     @Test
     void resultsOfWritesAreTrueEachRecordIsReadAndAcceptedOnceAndNothingRemains() {
-        Seeds.forEach("groups", 20, 1_000, seed -> {
+        Seeds.forEach(20, 1_000, seed -> {
             GatewayWorld world = new GatewayWorld(seed);
             Stream.<Supplier<CompletableFuture<Void>>>of(world::write, world::write, world::read, world::work,
                     world::work,

@@ -3,17 +3,19 @@ package io.tidemark.broker.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.directory.RecordLoss;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Clusters of three and of five brokers lose nothing that they have acknowledged, whatever faults occur. The campaign
- * is {@code cluster}.
+ * Clusters of three and of five brokers lose nothing that they have acknowledged, whatever faults occur.
  */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class ClusterSimulationTest {
     private long crashes;
@@ -32,17 +34,17 @@ class ClusterSimulationTest {
 
     @Test
     void aPowerFailureOfAllBrokersLosesNothingThatOneOfThemHasOnItsDisk() {
-        Seeds.forEach("cluster", 30, 1_000, seed -> new ClusterWorld(seed, 3).runWithPowerFailure());
+        Seeds.forEach(30, 1_000, seed -> new ClusterWorld(seed, 3).runWithPowerFailure());
     }
 
     @Test
     void aReplicaLeadsAfterAPowerFailureByWhatItHasSyncedAndNotByItsSettings() {
-        Seeds.forEach("cluster", 20, 1_000, new SeedRunner.OfChangingSyncs()::accept);
+        Seeds.forEach(20, 1_000, new SeedRunner.OfChangingSyncs()::accept);
     }
 
     @Test
     void twoOfThreeBrokersServeEverythingAcknowledgedAfterABlackout() {
-        Seeds.forEach("cluster", 10, 1_000, new SeedRunner.OfBlackout()::accept);
+        Seeds.forEach(10, 1_000, new SeedRunner.OfBlackout()::accept);
     }
 
     @Test
@@ -55,7 +57,7 @@ class ClusterSimulationTest {
     }
 
     private void run(int brokers) {
-        Seeds.forEach("cluster", 60, 5_000, seed -> {
+        Seeds.forEach(60, 5_000, seed -> {
             ClusterWorld world = new ClusterWorld(seed, brokers);
             world.run();
             assertNoLossIsReported(world);

@@ -2,15 +2,18 @@ package io.tidemark.broker.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The group coordinators of a cluster lose nothing that they have acknowledged, while their partitions move between
- * brokers. Part of the campaign {@code groups}.
+ * brokers.
  */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class GroupsInClusterTest {
     private long crashes;
@@ -19,7 +22,7 @@ class GroupsInClusterTest {
 
     @Test
     void committedOffsetsAreNeverLostOrReset() {
-        Seeds.forEach("groups", 60, 5_000, this::run);
+        Seeds.forEach(60, 5_000, this::run);
         System.err.println("groups in clusters: " + crashes + " crashes, " + acknowledged
                 + " commits acknowledged, " + fetched + " read");
         assertThat(fetched).isPositive();

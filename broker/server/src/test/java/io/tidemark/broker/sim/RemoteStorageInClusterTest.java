@@ -2,15 +2,17 @@ package io.tidemark.broker.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Clusters whose old segments are in remote storage lose nothing, whatever faults occur there and among the brokers. The
- * campaign is {@code remote-storage}.
+ * Clusters whose old segments are in remote storage lose nothing, whatever faults occur there and among the brokers.
  */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class RemoteStorageInClusterTest {
     private long crashes;
@@ -19,7 +21,7 @@ class RemoteStorageInClusterTest {
 
     @Test
     void recordsStayReadableWhereverTheyAre() {
-        Seeds.forEach("remote-storage", 20, 5_000, seed -> {
+        Seeds.forEach(20, 5_000, seed -> {
             TieredClients clients = new TieredClients();
             ClusterWorld world = new ClusterWorld(seed, clients);
             world.run();
@@ -35,12 +37,12 @@ class RemoteStorageInClusterTest {
 
     @Test
     void aRetryOfABatchThatHasLeftTheDisksIsNotStoredAgain() {
-        Seeds.forEach("remote-storage", 10, 5_000, new SeedRunner.OfLateRetries()::accept);
+        Seeds.forEach(10, 5_000, new SeedRunner.OfLateRetries()::accept);
     }
 
     @Test
     void theNewestRecordOfEachKeyStaysWhileDisksAndStoreAreCompacted() {
-        Seeds.forEach("remote-storage", 10, 5_000, seed -> {
+        Seeds.forEach(10, 5_000, seed -> {
             CompactedTieredClients clients = new CompactedTieredClients();
             new ClusterWorld(seed, clients).run();
             remoteReads += clients.remoteReads();

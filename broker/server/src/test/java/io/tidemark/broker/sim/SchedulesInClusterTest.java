@@ -3,12 +3,15 @@ package io.tidemark.broker.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sim.ScheduledRecords.Disturbance;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Schedules keep their promises on a cluster, whatever faults occur. The campaign is {@code schedules}. */
+/** Schedules keep their promises on a cluster, whatever faults occur. */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class SchedulesInClusterTest {
     private long crashes;
@@ -17,7 +20,7 @@ class SchedulesInClusterTest {
 
     @Test
     void eachScheduleIsDeliveredOnceAndNeitherEarlyNorAfterItsCancellation() {
-        Seeds.forEach("schedules", 15, 5_000, this::run);
+        Seeds.forEach(15, 5_000, this::run);
         System.err.println(
                 "schedules in clusters: " + crashes + " crashes, " + delivered + " delivered, " + withdrawn
                         + " withdrawn");
@@ -27,12 +30,12 @@ class SchedulesInClusterTest {
 
     @Test
     void aReaderOfUncommittedRecordsGetsEachScheduleOnceWhileLeadersMove() {
-        Seeds.forEach("schedules", 6, 500, new ScheduledRecords.MovesRunner()::accept);
+        Seeds.forEach(6, 500, new ScheduledRecords.MovesRunner()::accept);
     }
 
     @Test
     void aReaderOfUncommittedRecordsGetsEachScheduleOnceWhileATargetRefusesOthers() {
-        Seeds.forEach("schedules", 3, 200,
+        Seeds.forEach(3, 200,
                 seed -> new ClusterWorld(seed, new ScheduledRecords(Disturbance.REFUSALS)).runUndisturbed());
     }
 

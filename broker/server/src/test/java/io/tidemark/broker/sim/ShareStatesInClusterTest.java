@@ -2,15 +2,18 @@ package io.tidemark.broker.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The share coordinators of a cluster lose nothing that they have acknowledged, and no write takes effect after a later
- * one, while brokers crash, hang and lose power. Part of the campaign {@code share-groups}.
+ * one, while brokers crash, hang and lose power.
  */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class ShareStatesInClusterTest {
     private long crashes;
@@ -20,7 +23,7 @@ class ShareStatesInClusterTest {
 
     @Test
     void acknowledgedWritesAreNeverLostOrUndone() {
-        Seeds.forEach("share-groups", 200, 5_000, this::run);
+        Seeds.forEach(200, 5_000, this::run);
         System.err.println("share states in clusters: " + crashes + " crashes, " + acknowledged
                 + " writes acknowledged, " + reads + " states read, " + deleted
                 + " obsolete records deleted");

@@ -7,7 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.tidemark.common.wire.HostileFrames.Hostile;
 import io.tidemark.common.wire.MalformedFrame.Reason;
-import io.tidemark.sim.Seeds;
+import io.tidemark.sim.Campaign;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -18,12 +18,14 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.Message;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that any bytes give either a message, which must equal that of kafka-clients, or a {@link MalformedFrame}, at a
- * bounded cost. Decodes a sample; {@code -Dcampaign=wire} decodes ten million frames.
+ * bounded cost. Decodes a sample; the campaign decodes ten million frames.
  */
+@Tag(Campaign.SIMULATIONS)
 class HostileBytesTest {
     private static final int SAMPLE = 100_000;
     private static final int CAMPAIGN = 10_000_000;
@@ -40,7 +42,7 @@ class HostileBytesTest {
 
     @Test
     void anyBytesAreAMessageOrATypedError() {
-        int inputs = Seeds.isCampaign("wire") ? CAMPAIGN : SAMPLE;
+        int inputs = Campaign.isRunning() ? CAMPAIGN : SAMPLE;
         HostileFrames frames = new HostileFrames(2026);
         long startNs = System.nanoTime();
         for (int i = 0; i < inputs; i++) {

@@ -1,14 +1,13 @@
 package io.tidemark.sim.mutation;
 
-import io.tidemark.sim.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.LongConsumer;
 
 /**
  * Searches for a seed with which the simulation of a {@link Mutation} fails. Begins with the known seed, and goes on
- * if that one no longer detects the bug, for example after a change of the simulation. The campaign {@code cluster}
- * runs all seeds, and reports how many detect the bug.
+ * if that one no longer detects the bug, for example after a change of the simulation. With
+ * {@code -Dmutation.count=true} it runs all seeds, and reports how many detect the bug.
  */
 public final class MutationSearch {
     private static final int MAX_SEEDS = 300;
@@ -32,13 +31,13 @@ public final class MutationSearch {
      */
     public static void requireCaught(Mutation mutation, Path patched)
             throws IOException, ReflectiveOperationException {
-        new MutationSearch(mutation, patched).run(Seeds.isCampaign("cluster"));
+        new MutationSearch(mutation, patched).run(Boolean.getBoolean("mutation.count"));
     }
 
-    private void run(boolean isCampaign) {
-        for (int i = 0; i < MAX_SEEDS && (isCampaign || caught == 0); i++)
+    private void run(boolean countsAll) {
+        for (int i = 0; i < MAX_SEEDS && (countsAll || caught == 0); i++)
             run(mutation.knownSeed() + i);
-        if (isCampaign)
+        if (countsAll)
             System.err.println(mutation + ": caught by " + caught + " of " + MAX_SEEDS + " seeds");
         if (caught == 0)
             throw new AssertionError("no seed detects that " + mutation);

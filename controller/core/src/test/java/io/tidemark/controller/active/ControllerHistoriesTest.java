@@ -11,6 +11,7 @@ import io.tidemark.common.task.Outcome.Answered;
 import io.tidemark.common.task.Outcome.Unknown;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.StepSize;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * starts and ends at any moment, and is reported twice. A command that succeeded is in the log, one that was refused is
  * not, and one with an unknown outcome may be either.
  */
+@Tag(Campaign.SIMULATIONS)
 class ControllerHistoriesTest {
     private static final int STEPS = 120;
     private static final ControllerLimits TIGHT = new ControllerLimits(6, 4_000, 8, 4, 1_000, 2, 2, 2, 9,
@@ -172,7 +175,7 @@ class ControllerHistoriesTest {
     @Test
     void responsesAgreeWithTheLogWhateverFails() {
         AtomicInteger known = new AtomicInteger();
-        int seeds = Seeds.forEach("active", 300, 5_000, seed -> {
+        int seeds = Seeds.forEach(300, 5_000, seed -> {
             History history = new History(seed);
             history.run();
             history.check();

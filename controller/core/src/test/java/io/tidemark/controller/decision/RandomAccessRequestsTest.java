@@ -10,6 +10,7 @@ import io.tidemark.controller.decision.access.CreateAcls;
 import io.tidemark.controller.decision.access.DeleteAcls;
 import io.tidemark.controller.decision.feature.UpdateFeatures;
 import io.tidemark.controller.decision.quota.AlterClientQuotas;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
 import java.util.ArrayList;
@@ -25,15 +26,17 @@ import org.apache.kafka.common.message.DeleteAclsRequestData;
 import org.apache.kafka.common.message.DeleteAclsRequestData.DeleteAclsFilter;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random requests about ACLs, credentials, quotas and features: none throws, and all records can be replayed. */
+@Tag(Campaign.SIMULATIONS)
 class RandomAccessRequestsTest {
     private static final int REQUESTS = 300;
 
     @Test
     void allRecordsCanBeReplayed() {
-        Seeds.forEach("decisions", 20, 1_000, RandomAccessRequestsTest::allRecordsCanBeReplayed);
+        Seeds.forEach(20, 1_000, RandomAccessRequestsTest::allRecordsCanBeReplayed);
     }
 
     private static void allRecordsCanBeReplayed(long seed) {

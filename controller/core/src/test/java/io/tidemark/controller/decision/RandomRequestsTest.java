@@ -13,6 +13,7 @@ import io.tidemark.controller.decision.config.IncrementalAlterConfigs;
 import io.tidemark.controller.decision.topic.CreatePartitions;
 import io.tidemark.controller.decision.topic.CreateTopics;
 import io.tidemark.controller.decision.topic.DeleteTopics;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
 import java.util.HashMap;
@@ -35,11 +36,13 @@ import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random requests for random clusters: none throws, all records can be replayed, and a refused request changes nothing.
  */
+@Tag(Campaign.SIMULATIONS)
 class RandomRequestsTest {
     /** For each seed, in its own cluster. */
     private static final int REQUESTS = 400;
@@ -113,7 +116,7 @@ class RandomRequestsTest {
 
     @Test
     void allRecordsCanBeReplayedAndRefusedRequestsChangeNothing() {
-        Seeds.forEach("decisions", 40, 1_000,
+        Seeds.forEach(40, 1_000,
                 RandomRequestsTest::allRecordsCanBeReplayedAndRefusedRequestsChangeNothing);
     }
 

@@ -6,6 +6,7 @@ import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * fenced broker never leads and is in no ISR; after the faults have ended, live brokers are unfenced and dead ones are
  * fenced.
  */
+@Tag(Campaign.SIMULATIONS)
 class LifecycleHistoriesTest {
     private static final int BROKERS = 4;
     private static final int STEPS = 60;
@@ -122,7 +125,7 @@ class LifecycleHistoriesTest {
 
     @Test
     void liveBrokersAreUnfencedInTheEndAndDeadOnesAreFenced() {
-        Seeds.forEach("active", 60, 2_000, seed -> {
+        Seeds.forEach(60, 2_000, seed -> {
             History history = new History(seed);
             history.run();
             history.check();

@@ -5,19 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.metadata.record.MetadataRecord.EventCase;
 import io.tidemark.controller.active.ControllerLimits;
 import io.tidemark.controller.model.CommandOutcomes.CommandResult;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Three controllers and five brokers with faults, and the recovery afterwards. Part of the campaign
- * {@code controllers}.
+ * Three controllers and five brokers with faults, and the recovery afterwards.
  */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 final class ControllersModelTest {
     private static final int BROKERS = 5;
@@ -38,7 +40,7 @@ final class ControllersModelTest {
 
     @Test
     void theInvariantsHoldWhateverFailsAndAllNodesAgreeAfterwards() {
-        int seeds = Seeds.forEach("controllers", 80, 5_000, this::run);
+        int seeds = Seeds.forEach(80, 5_000, this::run);
         System.err.println("controllers: " + seeds + " seeds, " + entries + " entries, " + epochs
                 + " epochs, answers " + answers + ", " + cleanStops + " orderly stops, " + snapshots
                 + " snapshots pulled, " + balancingMoves + " moves to balance, at rest after " + longestRestMs

@@ -4,18 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.controller.active.ControllerLimits;
 import io.tidemark.controller.model.CommandOutcomes.CommandResult;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Three active controllers on a quorum that fails, without brokers: checks the responses, the committed entries, and
- * the image of each controller. Part of the campaign {@code controllers}.
+ * the image of each controller.
  */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 final class QuorumControllersModelTest {
     private static final int CHAOS_MS = 15_000;
@@ -28,7 +31,7 @@ final class QuorumControllersModelTest {
 
     @Test
     void successfulCommandsAreCommittedOnceAndRefusedOnesAreNot() {
-        int seeds = Seeds.forEach("controllers", 60, 5_000, this::run);
+        int seeds = Seeds.forEach(60, 5_000, this::run);
         System.err.println("active controllers: " + seeds + " seeds, " + epochs + " epochs, answers "
                 + answers
                 + ", " + notFollowed + " batches ignored, " + sweepsDone + " sweeps done, " + sweepsUnknown

@@ -3,9 +3,9 @@ package io.tidemark.controller.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.controller.model.WorkMeter.Purpose;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.QuietLogging;
-import io.tidemark.sim.Seeds;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -17,18 +17,20 @@ import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Takes a cluster of a hundred brokers through each {@link ScaleEvent}, and compares its costs with those of smaller
- * ones. The campaign {@code scale} has 200,000 partitions, or as many as {@code -Dpartitions} says.
+ * ones. The campaign has 200,000 partitions, or as many as {@code -Dpartitions} says.
  */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 final class ScaleModelTest {
     private static final double MAX_GROWTH = 1.5;
     /** A fifteenth of a session, and about a quarter of an election timeout. */
     private static final long MAX_STEP_CALLS = TimeUnit.MILLISECONDS.toNanos(100) / WorkMeter.NANOS_PER_CALL;
-    private static final boolean IS_CAMPAIGN = Seeds.isCampaign("scale");
+    private static final boolean IS_CAMPAIGN = Campaign.isRunning();
     private static final int BROKERS = 100;
     private static final int PARTITIONS = Integer.getInteger("partitions", IS_CAMPAIGN ? 200_000 : 10_000);
     /** How many brokers a roll restarts, except in the largest cluster of the campaign. */

@@ -19,6 +19,7 @@ import io.tidemark.controller.active.MetadataQuorum;
 import io.tidemark.controller.rpc.Await;
 import io.tidemark.controller.storage.ImageFile;
 import io.tidemark.controller.storage.SegmentLogStorage;
+import io.tidemark.sim.Campaign;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -34,9 +35,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests quorums in one process: the events that a controller receives, and the effect of crashes and full queues. */
@@ -319,7 +320,8 @@ class RaftQuorumTest {
 
     /** Its state machine waits for the shard, so it never learns that the node is the leader. */
     @Test
-    @EnabledIfSystemProperty(named = "campaign", matches = "raft-held-up", disabledReason = "needs a quiet machine")
+    @Tag(Campaign.PROCESSES)
+    @Campaign.Only
     void aNodeThatIsElectedWhileItsShardHangsTransfersLeadership() throws Exception {
         start(3);
         commit("before");

@@ -6,6 +6,7 @@ import io.tidemark.common.config.Voter;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.system.SystemClock;
 import io.tidemark.controller.rpc.Await;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
 import java.io.IOException;
@@ -16,12 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests JRaft itself on slow and frozen volumes and on slow links. A seed gives the delays, not the threads' order. */
+@Tag(Campaign.PROCESSES)
 class SlowQuorumTest {
     /** Longer than the timeout of a request and than the lease of a leader that has just started. */
     private static final int FREEZE_MS = 4_000;
@@ -105,7 +108,7 @@ class SlowQuorumTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void aDeadLeaderIsReplacedInAFewTermsOnDisksAndLinksThatBecameSlowWhileIdle(int size) {
-        Seeds.forEach("elections", 1, 20, seed -> {
+        Seeds.forEach(1, 20, seed -> {
             Site dead = start(size);
             int term = dead.controller().activeEpoch();
             SeededRandomness randomness = new SeededRandomness(seed);

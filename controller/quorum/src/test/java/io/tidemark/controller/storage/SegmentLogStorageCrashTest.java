@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.LogEntry;
 import io.tidemark.controller.storage.RaftLogModel.Pending;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.CrashKind;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
@@ -14,19 +15,21 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests a raft log on a disk that crashes during any operation: appended entries are never lost, truncated ones never
  * come back, and there is never a gap.
  */
+@Tag(Campaign.SIMULATIONS)
 class SegmentLogStorageCrashTest {
     private static final int CALLS = 60;
     private static final int CRASH_WITHIN_OPERATIONS = 60;
 
     @Test
     void noCrashLosesConfirmedEntriesOrRestoresTruncatedOnes() {
-        Seeds.forEach("raft-log", 150, 5_000, seed -> new World(seed).run());
+        Seeds.forEach(150, 5_000, seed -> new World(seed).run());
     }
 
     private static final class World {

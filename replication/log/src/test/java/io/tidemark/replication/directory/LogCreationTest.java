@@ -14,6 +14,7 @@ import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.record.AppendOrigin;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.CrashKind;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.QuietLogging;
@@ -30,12 +31,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A new log serves without a sync, and is synced before anything relies on it. */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class LogCreationTest {
     private static final int SEEDS = 20;
@@ -52,7 +55,7 @@ class LogCreationTest {
 
     @Test
     void crashesAfterACreationLoseNothingThatWasSyncedAndMixNoTopics() {
-        Seeds.forEach("log-crash", 300, 20_000, new CreationCrashWorld()::accept);
+        Seeds.forEach(300, 20_000, new CreationCrashWorld()::accept);
     }
 
     @Test

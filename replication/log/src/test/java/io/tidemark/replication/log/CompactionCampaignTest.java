@@ -2,17 +2,20 @@ package io.tidemark.replication.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.CrashKind;
 import io.tidemark.sim.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Compaction keeps its guarantees while logs are written, truncated and crashed. The campaign {@code compaction} runs
+ * Compaction keeps its guarantees while logs are written, truncated and crashed. The campaign runs
  * 5,000 seeds; {@code -Dseeds=N} sets another number of them, {@code -Dseed=K} runs one.
  */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(WarningsExpected.class)
 class CompactionCampaignTest {
     /** A seed with several segments to compact, some of which are merged. */
@@ -30,7 +33,7 @@ class CompactionCampaignTest {
     @Test
     void aCompactedLogHasEachKeysNewestRecordWhateverHappens() {
         long only = Long.getLong("seed", -1);
-        long seeds = Long.getLong("seeds", isCampaign() ? 5_000 : 25);
+        long seeds = Long.getLong("seeds", Campaign.isRunning() ? 5_000 : 25);
         long cleanings = 0;
         long crashes = 0;
         for (long seed = Math.max(0, only); seed < (only < 0 ? seeds : only + 1); seed++) {
@@ -49,7 +52,7 @@ class CompactionCampaignTest {
 
     @Test
     void aFollowerKeepsWhatItHasCopiedOfACompactedLog() {
-        Seeds.forEach("compaction", 50, 5_000, new LogSeedRunners.CompactedFollower()::accept);
+        Seeds.forEach(50, 5_000, new LogSeedRunners.CompactedFollower()::accept);
     }
 
     @ParameterizedTest
@@ -67,9 +70,5 @@ class CompactionCampaignTest {
         world.invariants.check();
         assertThat(world.cleanings).isPositive();
         assertThat(operations).isGreaterThan(40);
-    }
-
-    private static boolean isCampaign() {
-        return "compaction".equals(System.getProperty("campaign"));
     }
 }

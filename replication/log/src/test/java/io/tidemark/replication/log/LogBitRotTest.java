@@ -19,6 +19,7 @@ import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.record.LogRead.Damaged;
 import io.tidemark.replication.record.LogRegion;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
 import io.tidemark.sim.SimulatedDisk;
@@ -30,19 +31,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * A flipped bit is detected by every read of its batch, is never served, and affects no other batch. The campaign
- * {@code log-crash} flips each bit of each file, a normal run only some.
+ * flips each bit of each file, a normal run only some.
  */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(WarningsExpected.class)
 class LogBitRotTest {
     private static final Path DIRECTORY = Path.of("/data/t-0");
     private static final LogConfig CONFIG = LogConfig.DEFAULT
             .with(new Rolling(1500, Long.MAX_VALUE, 0, 10 << 20, 150));
-    private static final int STRIDE = "log-crash".equals(System.getProperty("campaign")) ? 1 : 149;
+    private static final int STRIDE = Campaign.isRunning() ? 1 : 149;
     /** The highest byte of the leader epoch, whose bits are always flipped in the first batch of a segment. */
     private static final int EPOCH_AT = 12;
     /** The lowest byte of the base offset, whose bits are always flipped: the batch then overlaps its neighbours. */

@@ -2,27 +2,30 @@ package io.tidemark.replication.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.CrashKind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Logs that crash in any disk operation are recovered with all guaranteed records and no others. The campaign
- * {@code log-crash} runs 2,000 seeds; {@code -Dseeds=N} sets another number of them, {@code -Dseed=K} runs one.
+ * runs 2,000 seeds; {@code -Dseeds=N} sets another number of them, {@code -Dseed=K} runs one.
  */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(WarningsExpected.class)
 class LogCrashCampaignTest {
-    private static final int INCARNATIONS = 6;
-    private static final int STEPS = 400;
+    static final int INCARNATIONS = 6;
+    static final int STEPS = 400;
 
     /** A seed whose run has creations, deletions, truncations, retention and clean shutdowns. */
     private static final long SINGLE_RUN_SEED = 4;
-    private static final int SINGLE_RUN_STEPS = isCampaign() ? 500 : 80;
+    private static final int SINGLE_RUN_STEPS = Campaign.isRunning() ? 500 : 80;
 
     @Test
     void crashedLogsHaveAllGuaranteedRecordsAndNoOthers() {
         long only = Long.getLong("seed", -1);
-        long seeds = Long.getLong("seeds", isCampaign() ? 2000 : 150);
+        long seeds = Long.getLong("seeds", Campaign.isRunning() ? 2000 : 150);
         long crashes = 0;
         long records = 0;
         for (long seed = Math.max(0, only); seed < (only < 0 ? seeds : only + 1); seed++) {
@@ -59,9 +62,5 @@ class LogCrashCampaignTest {
         }
         assertThat(operations).isGreaterThan(100);
         System.err.println("log-crash: each of " + operations + " operations was the last one once");
-    }
-
-    private static boolean isCampaign() {
-        return "log-crash".equals(System.getProperty("campaign"));
     }
 }

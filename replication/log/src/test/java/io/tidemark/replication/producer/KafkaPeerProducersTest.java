@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.system.OsDisk;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.sim.Campaign;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,8 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
  * return the same results, except for duplicates that are too old to be retained: Kafka returns an out-of-order error
  * for these.
  */
+@Tag(Campaign.SIMULATIONS)
 class KafkaPeerProducersTest {
-    private static final int HISTORIES = System.getProperty("campaign", "").equals("producers") ? 20_000
+    private static final int HISTORIES = Campaign.isRunning() ? 20_000
             : 150;
     private static final int BATCHES = 150;
     private static final String LOG = "storage.internals.log.";

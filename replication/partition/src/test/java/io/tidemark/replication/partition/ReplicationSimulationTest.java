@@ -2,15 +2,17 @@ package io.tidemark.replication.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Brokers keep all acknowledged records through crashes, pauses, power failures and network partitions. The campaign
- * is {@code replication}.
+ * Brokers keep all acknowledged records through crashes, pauses, power failures and network partitions.
  */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class ReplicationSimulationTest {
     private long crashes;
@@ -22,7 +24,7 @@ class ReplicationSimulationTest {
 
     @Test
     void acknowledgedOrReadRecordsAreNeverLostOrChanged() {
-        int seeds = Seeds.forEach("replication", 150, 5_000, this::run);
+        int seeds = Seeds.forEach(150, 5_000, this::run);
         System.err.println("replication: " + crashes + " crashes, " + acknowledged + " records acknowledged, "
                 + reads + " read, " + deletions + " deletions answered, " + damages + " damages repaired, "
                 + fullDisks + " full disks");
@@ -36,7 +38,7 @@ class ReplicationSimulationTest {
 
     @Test
     void noRecordIsLostOrChangedWhilePagesAreEvicted() {
-        Seeds.forEach("replication", 25, 1_000, seed -> new ReplicationSimulation(seed, true).run());
+        Seeds.forEach(25, 1_000, seed -> new ReplicationSimulation(seed, true).run());
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Compaction;
 import io.tidemark.replication.throttle.CleanerConfig;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
@@ -26,10 +27,12 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A compacted log of which only the newest segments are on the disk. The campaign is {@code remote-storage}. */
+/** A compacted log of which only the newest segments are on the disk. */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class RemoteCompactionTest {
     private static final long DELETE_RETENTION_MS = 600_000;
@@ -190,7 +193,7 @@ class RemoteCompactionTest {
      */
     @Test
     void readersGetTheNewestValuesWhateverHappensMeanwhile() {
-        Seeds.forEach("remote-storage", 15, 5_000, seed -> {
+        Seeds.forEach(15, 5_000, seed -> {
             SeededRandomness random = new SeededRandomness(seed);
             replica = new TieredReplica(COMPACTED, TieredReplica.newStore(), seed);
             replica.keyTableBytes = (random.oneIn(3) ? 16L : 1_000L) * KeyOffsets.ENTRY_BYTES;

@@ -2,6 +2,7 @@ package io.tidemark.testing.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.faults.machine.ClusterLayout;
 import io.tidemark.testing.faults.machine.FaultWorkload;
 import io.tidemark.testing.faults.machine.NodeSoftware;
@@ -10,11 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A run of {@code scripts/faults --racks}. Each run has another seed; {@code -Dseed=K} repeats one. */
-@EnabledIfSystemProperty(named = "campaign", matches = "racks", disabledReason = "twelve nodes, for up to ten minutes")
+@Tag(Campaign.PROCESSES)
+@Campaign.Only
 class RacksIT {
     private static final Duration DURATION = Duration.ofMinutes(3);
     /** Between them they use the internal topics of groups, transactions and share groups. */

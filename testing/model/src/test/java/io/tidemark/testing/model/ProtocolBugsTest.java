@@ -2,8 +2,8 @@ package io.tidemark.testing.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
-import io.tidemark.sim.Seeds;
 import io.tidemark.sim.mutation.MutatedProduct;
 import io.tidemark.testing.model.search.Counterexample;
 import java.io.IOException;
@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,8 +22,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The search finds each inserted bug. Its counterexamples are kept in {@code stories}, and a normal run only repeats
- * them. The search runs in the campaign {@code model}, and for a bug that has no story: it then writes one.
+ * them. The search runs in the campaign, and for a bug that has no story: it then writes one.
  */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class ProtocolBugsTest {
     private static final Path STORIES = Path.of(System.getProperty("tidemark.root", "../.."),
@@ -38,7 +40,7 @@ class ProtocolBugsTest {
     void isFound(ProtocolBug bug, @TempDir Path patched) throws Exception {
         BiFunction<String, List<String>, Optional<String>> inBrokenProduct = hunt(bug, patched);
         Path file = STORIES.resolve(bug.name().toLowerCase(Locale.ROOT).replace('_', '-') + ".txt");
-        if (Seeds.isCampaign("model") || !Files.exists(file)) {
+        if (Campaign.isRunning() || !Files.exists(file)) {
             Optional<String> found = inBrokenProduct.apply(bug.name(), List.of());
             assertThat(found).as("a counterexample").isPresent();
             if (!Files.exists(file))

@@ -17,8 +17,8 @@ import static io.tidemark.testing.model.cluster.SearchScope.synced;
 import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Named.named;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
-import io.tidemark.sim.Seeds;
 import io.tidemark.testing.model.cluster.Disturbance;
 import io.tidemark.testing.model.cluster.ReplicationModel;
 import io.tidemark.testing.model.cluster.SearchScope;
@@ -27,12 +27,14 @@ import io.tidemark.testing.model.search.ExhaustiveSearch;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The product has the properties of its replication protocol in every state of these scopes. */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class ReplicationSearchTest {
     /** What the heap of the campaign holds. */
@@ -117,7 +119,7 @@ class ReplicationSearchTest {
             named("mixed: a kill before the power failure", SYNCS_END.then(KILL).then(POWER_FAILURE)));
 
     static Stream<Named<SearchScope>> scopes() {
-        Stream<List<Named<SearchScope>>> large = Seeds.isCampaign("model") ? Stream.of(LARGE, LARGE_SYNCED)
+        Stream<List<Named<SearchScope>>> large = Campaign.isRunning() ? Stream.of(LARGE, LARGE_SYNCED)
                 : Stream.empty();
         return Stream.concat(Stream.of(SMALL, SMALL_SYNCED), large).flatMap(List::stream)
                 .filter(each -> each.getName().contains(System.getProperty("scope", "")));

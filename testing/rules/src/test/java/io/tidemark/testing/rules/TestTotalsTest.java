@@ -7,16 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the program that ends {@code scripts/test}, and its list of the tests that CI may skip. */
 class TestTotalsTest {
     private static final Path PROGRAM = SourceTree.ROOT.resolve("scripts/lib/TestTotals.java");
-    private static final Path ALLOWED_SKIPS = SourceTree.ROOT.resolve(".ci/allowed-skips.txt");
-    private static final Pattern CAMPAIGN_ONLY = Pattern
-            .compile("@EnabledIfSystemProperty\\(named = \"campaign\"");
 
     /** A test that passed, and skips of a method, of an invocation with parameters, and of a whole class. */
     private static final String REPORT = """
@@ -85,12 +81,17 @@ class TestTotalsTest {
     }
 
     @Test
-    void everyTestThatRunsOnlyInACampaignIsListed() throws IOException {
-        List<String> listed = Files.readAllLines(ALLOWED_SKIPS).stream().map(line -> line.split("[ #]", 2)[0])
-                .toList();
-        assertThat(SourceTree.javaFiles().stream().filter(file -> CAMPAIGN_ONLY.matcher(file.text()).find())
-                .map(file -> Path.of(file.path()).getFileName().toString().replace(".java", "")))
-                .as("tests that CI skips, which must be in %s", ALLOWED_SKIPS).isNotEmpty()
-                .isSubsetOf(listed);
+    void aTestOfACampaignMaySkipOnlyOutsideIt() throws Exception {
+        Path reports = Files.createDirectories(root.resolve("folder/other/target/surefire-reports"));
+        Files.writeString(reports.resolve("TEST-a.LongIT.xml"), """
+                <testsuite name="a.LongIT" time="0" tests="2" failures="0" skipped="2">
+                  <testcase classname="a.LongIT" name="waits">
+                    <skipped message="runs only in its campaign"/>
+                  </testcase>
+                  <testcase classname="a.LongIT" name="alerts"><skipped message="needs prometheus"/></testcase>
+                </testsuite>
+                """);
+        assertThat(run("DiskIT | needs root").lines()).endsWith("1 passed, 1 failed, 4 skipped")
+                .anyMatch(line -> line.startsWith("FAILED  a.LongIT.alerts"));
     }
 }

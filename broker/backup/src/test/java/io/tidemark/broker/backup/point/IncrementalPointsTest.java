@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -13,16 +14,18 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SequencedMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class IncrementalPointsTest {
     private static final int KEPT = 4;
 
     @Test
     void eachKeptPointHasItsLogsAcrossElectionsCompactionRetentionAndFailedAttempts() throws IOException {
-        for (int seed = 0; seed < ("backup".equals(System.getProperty("campaign")) ? 2_000 : 20); seed++)
+        for (int seed = 0; seed < (Campaign.isRunning() ? 2_000 : 20); seed++)
             runHistory(seed);
     }
 

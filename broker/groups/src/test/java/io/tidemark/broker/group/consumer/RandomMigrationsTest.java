@@ -9,6 +9,7 @@ import io.tidemark.broker.group.state.ConsumerMember;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredConsumerGroup;
 import io.tidemark.broker.group.state.StoredGroup;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
@@ -21,6 +22,7 @@ import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Members of both protocols send requests in any order, while the log stalls and fails and the coordinator moves. The
  * group has one protocol at a time, keeps its size limits, and is empty once all members are silent.
  */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class RandomMigrationsTest {
     private static final int MAX_CONSUMER_SIZE = 4;
@@ -42,7 +45,7 @@ class RandomMigrationsTest {
 
     @Test
     void theGroupStaysConsistent() {
-        Seeds.forEach("groups", 200, 5_000, seed -> {
+        Seeds.forEach(200, 5_000, seed -> {
             random = new SeededRandomness(seed);
             classicMembers.clear();
             fixture = new ConsumerGroupsFixture("group.consumer.max.size=" + MAX_CONSUMER_SIZE,

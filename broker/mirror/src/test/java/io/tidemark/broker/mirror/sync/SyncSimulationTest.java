@@ -9,6 +9,7 @@ import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.mirror.MirrorAlteration;
 import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorRecopy;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
@@ -21,10 +22,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Teams move one by one, while the source, its link, the controller and the coordinator fail or are late. */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class SyncSimulationTest {
     private static final int SEEDS = 60;
@@ -32,7 +35,7 @@ class SyncSimulationTest {
     @Test
     void whatHasMovedStaysAndTheRestFollowsTheSource() {
         Set<Move> moves = EnumSet.noneOf(Move.class);
-        int seeds = Seeds.forEach("mirrors", SEEDS, 5_000, seed -> moves.addAll(new Migration(seed).run()));
+        int seeds = Seeds.forEach(SEEDS, 5_000, seed -> moves.addAll(new Migration(seed).run()));
         if (seeds >= SEEDS)
             assertThat(moves).containsExactly(Move.values());
     }

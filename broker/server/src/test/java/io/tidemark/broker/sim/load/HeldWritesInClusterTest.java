@@ -2,16 +2,19 @@ package io.tidemark.broker.sim.load;
 
 import io.tidemark.broker.sim.SeedRunner;
 import io.tidemark.replication.flow.SimulatedWrite;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
 import io.tidemark.sim.mutation.MutatedProduct;
 import java.nio.file.Path;
 import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The invariants of the simulations with faults also hold while writes are held back. The campaign is {@code overload}. */
+/** The invariants of the simulations with faults also hold while writes are held back. */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class HeldWritesInClusterTest {
     @Test
@@ -28,6 +31,6 @@ class HeldWritesInClusterTest {
         LongConsumer simulation = new MutatedProduct(SimulatedWrite.withSmallWindows(runner).change(),
                 patched)
                 .simulation(runner);
-        Seeds.forEach("overload", seeds, 2_000, simulation::accept);
+        Seeds.forEach(seeds, 2_000, simulation::accept);
     }
 }

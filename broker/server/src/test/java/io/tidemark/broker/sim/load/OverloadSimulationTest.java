@@ -1,16 +1,19 @@
 package io.tidemark.broker.sim.load;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Under overload, fast writers are slowed down, and nothing else happens. The campaign is {@code overload}. */
+/** Under overload, fast writers are slowed down, and nothing else happens. */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class OverloadSimulationTest {
     @Test
     void saturatingWritersAreSlowedDownAndNothingElseHappens() {
-        Seeds.forEach("overload", 4, 500, new OverloadScenario.Saturation()::accept);
+        Seeds.forEach(4, 500, new OverloadScenario.Saturation()::accept);
     }
 
     @Test
@@ -21,22 +24,22 @@ class OverloadSimulationTest {
 
     @Test
     void lightWriterOfAnotherTopicStaysFast() {
-        Seeds.forEach("overload", 3, 100, new OverloadScenario.LightWriter()::accept);
+        Seeds.forEach(3, 100, new OverloadScenario.LightWriter()::accept);
     }
 
     @Test
     void lightWriterOfAFloodedPartitionWaitsOnlyForTheWindow() {
-        Seeds.forEach("overload", 2, 20, new OverloadScenario.SharedPartition()::accept);
+        Seeds.forEach(2, 20, new OverloadScenario.SharedPartition()::accept);
     }
 
     @Test
     void steadyWriterWaitsForAboutOneRoundTrip() {
-        Seeds.forEach("overload", 2, 100, new OverloadScenario.SteadyWriter()::accept);
+        Seeds.forEach(2, 100, new OverloadScenario.SteadyWriter()::accept);
     }
 
     @Test
     void slowFollowerLeavesAndTheWritersSpeedUpAgain() {
-        Seeds.forEach("overload", 2, 100, new OverloadScenario.SlowFollower()::accept);
+        Seeds.forEach(2, 100, new OverloadScenario.SlowFollower()::accept);
     }
 
     @Test
@@ -57,12 +60,12 @@ class OverloadSimulationTest {
 
     @Test
     void pausedDistantFollowerRejoinsUnderLoad() {
-        Seeds.forEach("overload", 1, 100, new OverloadScenario.PausedFollower()::accept);
+        Seeds.forEach(1, 100, new OverloadScenario.PausedFollower()::accept);
     }
 
     @Test
     void followerCatchesUpAlthoughWritersFillItsLink() {
-        Seeds.forEach("overload", 2, 100, new OverloadScenario.CatchUp()::accept);
+        Seeds.forEach(2, 100, new OverloadScenario.CatchUp()::accept);
     }
 
     @Test
@@ -77,6 +80,6 @@ class OverloadSimulationTest {
 
     @Test
     void followersThatRejoinAfterALongOutageStay() {
-        Seeds.forEach("overload", 2, 100, new OverloadScenario.LongOutage()::accept);
+        Seeds.forEach(2, 100, new OverloadScenario.LongOutage()::accept);
     }
 }

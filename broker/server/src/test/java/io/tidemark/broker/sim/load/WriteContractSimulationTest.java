@@ -2,18 +2,21 @@ package io.tidemark.broker.sim.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Under load, each value of {@code acks} keeps its promise for any mix of clients. The campaign is {@code overload}. */
+/** Under load, each value of {@code acks} keeps its promise for any mix of clients. */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class WriteContractSimulationTest {
     @Test
     void withMinAcksTheBacklogOfAnyClientsIsBounded() {
-        Seeds.forEach("overload", 4, 300, new ContractScenarios.MixedClients()::accept);
+        Seeds.forEach(4, 300, new ContractScenarios.MixedClients()::accept);
     }
 
     @Test
@@ -23,7 +26,7 @@ class WriteContractSimulationTest {
 
     @Test
     void withMinAcksALeadersCrashLosesNothingAcknowledged() {
-        Seeds.forEach("overload", 4, 100, new ContractScenarios.LeaderCrash()::accept);
+        Seeds.forEach(4, 100, new ContractScenarios.LeaderCrash()::accept);
     }
 
     @Test
@@ -33,12 +36,12 @@ class WriteContractSimulationTest {
 
     @Test
     void handoverStoresNoBatchTwice() {
-        Seeds.forEach("overload", 3, 100, new ContractScenarios.Handover()::accept);
+        Seeds.forEach(3, 100, new ContractScenarios.Handover()::accept);
     }
 
     @Test
     void withoutMinAcksWritersThatOutrunTheFollowersAreNotHeldBack() {
-        Seeds.forEach("overload", 2, 100, new ContractScenarios.OutrunFollowers()::accept);
+        Seeds.forEach(2, 100, new ContractScenarios.OutrunFollowers()::accept);
     }
 
     @Test
@@ -53,27 +56,27 @@ class WriteContractSimulationTest {
 
     @Test
     void behindABacklogAWriteWithAcksAllSucceedsOrFailsBeforeItsAppend() {
-        Seeds.forEach("overload", 2, 100, new ContractScenarios.BehindBacklog()::accept);
+        Seeds.forEach(2, 100, new ContractScenarios.BehindBacklog()::accept);
     }
 
     @Test
     void orderlyStopLosesNoBacklog() {
-        Seeds.forEach("overload", 1, 100, new ContractScenarios.StopWithBacklog()::accept);
+        Seeds.forEach(1, 100, new ContractScenarios.StopWithBacklog()::accept);
     }
 
     @Test
     void waitingWritesOfAClientThatHasLeftAreNotStored() {
-        Seeds.forEach("overload", 1, 100, new ContractScenarios.AbandonedWrites()::accept);
+        Seeds.forEach(1, 100, new ContractScenarios.AbandonedWrites()::accept);
     }
 
     @Test
     void writesWaitForTheLogsOfANewTopic() {
-        Seeds.forEach("overload", 2, 100, new ContractScenarios.NewTopic()::accept);
+        Seeds.forEach(2, 100, new ContractScenarios.NewTopic()::accept);
     }
 
     @Test
     void connectionsShareASlowDiskByBytes() {
-        Seeds.forEach("overload", 4, 100, new SlowDisks()::accept);
+        Seeds.forEach(4, 100, new SlowDisks()::accept);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.tidemark.broker.sim.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
 import java.util.EnumMap;
@@ -9,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Two clusters with faults on both sides and on their link. The campaign is {@code mirrors}. */
+/** Two clusters with faults on both sides and on their link. */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class MirrorSimulationTest {
     private static final int SEEDS = 300;
@@ -26,7 +29,7 @@ class MirrorSimulationTest {
 
         LongConsumer run = seed -> new MirrorWorld(seed).run()
                 .forEach((situation, count) -> counts.merge(situation, count, Long::sum));
-        int seeds = Seeds.forEach("mirrors", SEEDS, 5_000, run::accept);
+        int seeds = Seeds.forEach(SEEDS, 5_000, run::accept);
 
         System.err.println("mirrors, " + seeds + " seeds: " + counts);
         if (seeds >= SEEDS) {

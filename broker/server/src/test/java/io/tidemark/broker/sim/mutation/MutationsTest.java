@@ -1,6 +1,7 @@
 package io.tidemark.broker.sim.mutation;
 
 import io.tidemark.broker.sim.SeedRunner;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
 import io.tidemark.sim.mutation.MutatedProduct;
@@ -9,16 +10,17 @@ import io.tidemark.sim.mutation.MutationSearch;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The simulations of clusters and groups detect the kinds of bugs that they are made for. */
+@Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
-@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
+@Campaign.Only
 class MutationsTest {
     private static final int SEEDS_WITHOUT = 10;
     @TempDir

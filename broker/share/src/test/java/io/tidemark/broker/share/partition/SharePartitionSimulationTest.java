@@ -2,8 +2,10 @@ package io.tidemark.broker.share.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.Seeds;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -11,11 +13,12 @@ import org.junit.jupiter.api.Test;
  * the end each record has been accepted or is in the dead letters. Pauses outlast their leaders, and an ordered group keeps
  * its {@link KeysInOrder}.
  */
+@Tag(Campaign.SIMULATIONS)
 class SharePartitionSimulationTest {
     @Test
     void everyRecordIsAcceptedOrGivenUpOnce() {
         AtomicLong deliveries = new AtomicLong();
-        int count = Seeds.forEach("groups", 150, 5_000, seed -> {
+        int count = Seeds.forEach(150, 5_000, seed -> {
             SharePartitionWorld world = new SharePartitionWorld(seed);
             world.run();
             deliveries.addAndGet(world.deliveries());

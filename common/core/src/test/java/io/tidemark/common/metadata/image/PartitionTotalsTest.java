@@ -3,20 +3,23 @@ package io.tidemark.common.metadata.image;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The counts that an image keeps, compared with a walk over its partitions. */
+@Tag(Campaign.SIMULATIONS)
 class PartitionTotalsTest {
     private static final int MAX_BATCH = 20;
 
     @Test
     void theCountsAreRightAfterBatchesOfAnySizeAndInASnapshot() {
-        Seeds.forEach("metadata", 25, 5_000, seed -> {
+        Seeds.forEach(25, 5_000, seed -> {
             List<MetadataRecord> records = new ArrayList<>();
             RandomHistoriesTest.history(seed, records);
             SeededRandomness random = new SeededRandomness(seed).fork("batches");

@@ -3,20 +3,23 @@ package io.tidemark.common.metadata.image;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests properties of random histories, each from its own seed. */
+@Tag(Campaign.SIMULATIONS)
 class RandomHistoriesTest {
     private static final int EVENTS = 300;
 
     @Test
     void aSnapshotReplaysToAnEqualImage() {
-        Seeds.forEach("metadata", 25, 5_000, RandomHistoriesTest::aSnapshotReplaysToAnEqualImage);
+        Seeds.forEach(25, 5_000, RandomHistoriesTest::aSnapshotReplaysToAnEqualImage);
     }
 
     private static void aSnapshotReplaysToAnEqualImage(long seed) throws Exception {
@@ -32,7 +35,7 @@ class RandomHistoriesTest {
 
     @Test
     void batchesOfAnySizeGiveTheSameImage() {
-        Seeds.forEach("metadata", 25, 5_000, RandomHistoriesTest::batchesOfAnySizeGiveTheSameImage);
+        Seeds.forEach(25, 5_000, RandomHistoriesTest::batchesOfAnySizeGiveTheSameImage);
     }
 
     private static void batchesOfAnySizeGiveTheSameImage(long seed) {
@@ -52,7 +55,7 @@ class RandomHistoriesTest {
 
     @Test
     void aDeltaNamesAllThatComparingFinds() {
-        Seeds.forEach("metadata", 25, 5_000, RandomHistoriesTest::aDeltaNamesAllThatComparingFinds);
+        Seeds.forEach(25, 5_000, RandomHistoriesTest::aDeltaNamesAllThatComparingFinds);
     }
 
     private static void aDeltaNamesAllThatComparingFinds(long seed) {

@@ -14,6 +14,7 @@ import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.decision.config.IncrementalAlterConfigs;
 import io.tidemark.controller.decision.partition.DecisionHistory.Cause;
 import io.tidemark.controller.decision.partition.DecisionHistory.Place;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.Seeds;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.Test;
  * propose ISRs, and an operator sends requests; the steps of sweeps run in between. After each batch of records the
  * conditions of {@link DecisionHistory} and {@link PartitionModel} are checked.
  */
+@Tag(Campaign.SIMULATIONS)
 class DecisionHistoriesTest {
     private static final int ACTIONS = 400;
     private static final String MIN_ISR = "min.insync.replicas";
@@ -48,7 +51,7 @@ class DecisionHistoriesTest {
 
     @Test
     void acknowledgedRecordsAreNeverLostAndFencedBrokersAreInNoIsr() {
-        Seeds.forEach("decisions", 200, 5_000, seed -> new History(seed).run());
+        Seeds.forEach(200, 5_000, seed -> new History(seed).run());
     }
 
     /** One history. */

@@ -3,13 +3,16 @@ package io.tidemark.replication.log.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.replication.log.WarningsExpected;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.SeededRandomness;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process that is killed under load loses no acknowledged record. Campaign {@code log-kill}. */
+/** A process that is killed under load loses no acknowledged record. */
+@Tag(Campaign.PROCESSES)
 @ExtendWith(WarningsExpected.class)
 class LogKillTest {
     @TempDir
@@ -17,7 +20,7 @@ class LogKillTest {
 
     @Test
     void whatWasAcknowledgedSurvivesKill9() throws Exception {
-        int rounds = "log-kill".equals(System.getProperty("campaign")) ? 30 : 2;
+        int rounds = Campaign.isRunning() ? 30 : 2;
         SeededRandomness random = new SeededRandomness(Long.getLong("seed", 1));
         RealCrashes crashes = new RealCrashes(directory.resolve("data"));
         for (int round = 0; round < rounds; round++) {

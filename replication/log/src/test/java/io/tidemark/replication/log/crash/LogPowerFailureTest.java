@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.replication.log.WarningsExpected;
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.SeededRandomness;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A machine that loses power under load loses no acknowledged record. Campaign {@code log-power}. */
+/** A machine that loses power under load loses no acknowledged record. */
+@Tag(Campaign.PROCESSES)
 @ExtendWith(WarningsExpected.class)
 class LogPowerFailureTest {
     @TempDir
@@ -20,7 +23,7 @@ class LogPowerFailureTest {
 
     @Test
     void whatWasAcknowledgedSurvivesAPowerFailure() throws Exception {
-        int rounds = "log-power".equals(System.getProperty("campaign")) ? 20 : 1;
+        int rounds = Campaign.isRunning() ? 20 : 1;
         SeededRandomness random = new SeededRandomness(Long.getLong("seed", 1));
         List<String> missing = new ArrayList<>();
         try (LoopImage image = LoopImage.make(directory, missing)) {

@@ -2,6 +2,7 @@ package io.tidemark.testing.system.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.InProcessCommand;
@@ -32,9 +33,9 @@ import org.apache.kafka.streams.kstream.Grouped;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Produced;
 import org.apache.kafka.streams.state.Stores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +44,8 @@ import org.slf4j.LoggerFactory;
  * Makes restore points in SeaweedFS while nodes fail under transfers, which a Streams application counts. Then it
  * restores each point into a new cluster. {@code -Dpoints} and {@code -Dseed} change the run.
  */
-@EnabledIfSystemProperty(named = "campaign", matches = "backup", disabledReason = "needs SeaweedFS, and ten minutes")
+@Tag(Campaign.PROCESSES)
+@Campaign.Only
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 class BackupFaultsIT {
     private static final Logger LOG = LoggerFactory.getLogger(BackupFaultsIT.class);

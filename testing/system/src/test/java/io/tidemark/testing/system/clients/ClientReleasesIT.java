@@ -2,6 +2,7 @@ package io.tidemark.testing.system.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.ServerCluster;
@@ -11,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs the scenarios of groups and transactions with each release of Kafka's client since the consumer protocol
  * appeared, and with 2.8. Releases send different request versions, and treat different errors as fatal.
  */
-@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
+@Tag(Campaign.CLIENTS)
+@Campaign.Only
 class ClientReleasesIT {
     private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../.."));
     private static final Path DISTRIBUTION = Path.of(System.getProperty("tidemark.home", ""));

@@ -2,6 +2,7 @@ package io.tidemark.testing.system.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Polling;
 import io.tidemark.testing.cluster.ServerCluster;
@@ -39,7 +40,7 @@ import org.apache.kafka.streams.kstream.Produced;
 import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,12 +48,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Runs a Kafka Streams application that counts words, with either protocol of its group. It has internal topics (one to
  * repartition by word, and a compacted changelog of the counts), deletes records that it has processed, and reads and
- * commits as a group, each step in a transaction (exactly-once). The campaign {@code streams-restart} has more lines, a
+ * commits as a group, each step in a transaction (exactly-once). The campaign has more lines, a
  * second instance with standby copies, and kills each node five times.
  */
-@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
+@Tag(Campaign.CLIENTS)
+@Campaign.Only
 class KafkaStreamsIT {
-    private static final boolean IS_CAMPAIGN = System.getProperty("campaign", "").equals("streams-restart");
+    private static final boolean IS_CAMPAIGN = Campaign.isRunning();
     private static final int INSTANCES = IS_CAMPAIGN ? 2 : 1;
     private static final int ROUNDS = IS_CAMPAIGN ? 5 : 1;
     private static final String LINES = "lines";

@@ -2,6 +2,7 @@ package io.tidemark.testing.system.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.KafkaCluster;
 import io.tidemark.testing.cluster.Pause;
@@ -40,15 +41,16 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the migration from Apache Kafka: its MirrorMaker 2, which is a Kafka Connect cluster, copies topics with their
  * configs and the offsets of groups. Its settings are those in docs/getting-started/migration.md.
  */
-@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
+@Tag(Campaign.CLIENTS)
+@Campaign.Only
 class MirrorMakerIT {
     private static final String TOPIC = "orders";
     private static final String TRANSACTIONAL = "orders-paid";

@@ -2,6 +2,7 @@ package io.tidemark.testing.system.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.ServerCluster;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -39,11 +40,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Writes real records through three nodes with each codec and acks, and checks that they are read back byte for byte
  * and that the nodes' log files hold identical batches. It uses the sample in the distribution, 5,000 records, which
- * {@code -Dcampaign=packages} writes twelve times; {@code -Dpackages=FILE} sets another file of that format.
+ * the campaign writes twelve times; {@code -Dpackages=FILE} sets another file of that format.
  */
 abstract class PackageCases {
     private static final Path DISTRIBUTION = Path.of(System.getProperty("tidemark.home", ""));
-    private static final int COPIES = System.getProperty("campaign", "").equals("packages") ? 12 : 1;
+    private static final int COPIES = Campaign.isRunning() ? 12 : 1;
     private static final Path FILE = Path
             .of(System.getProperty("packages", DISTRIBUTION.resolve("sample/packages.jsonl.gz").toString()));
     private static final int NODES = SharedClusterIT.NODES;

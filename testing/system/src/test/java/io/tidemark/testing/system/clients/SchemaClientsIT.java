@@ -2,6 +2,7 @@ package io.tidemark.testing.system.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.FreePorts;
 import io.tidemark.testing.cluster.InProcessCommand;
@@ -14,8 +15,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
@@ -23,7 +24,8 @@ import org.opentest4j.TestAbortedException;
  * Tests npm's clients of the schema registry: each encodes and decodes each format through a change of the schema, and
  * exchanges records with {@code tidemark produce} and {@code consume}. Skipped where they cannot be installed.
  */
-@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
+@Tag(Campaign.CLIENTS)
+@Campaign.Only
 class SchemaClientsIT {
     private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../.."));
     private static final Path DISTRIBUTION = Path.of(System.getProperty("tidemark.home", ""));

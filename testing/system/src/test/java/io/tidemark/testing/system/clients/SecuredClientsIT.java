@@ -2,6 +2,7 @@ package io.tidemark.testing.system.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.install.NotInstalled;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,12 +28,13 @@ import org.opentest4j.TestAbortedException;
 
 /**
  * Tests third-party clients over TLS. In a normal run each one creates a topic and writes to it with a certificate, and
- * reads it with a mechanism of SASL, so that each mechanism is used. In the campaign {@code secured-clients} it
+ * reads it with a mechanism of SASL, so that each mechanism is used. In the campaign it
  * writes and reads with each mechanism that it has. Two clients run at the same time, and each test checks one of them.
  */
-@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
+@Tag(Campaign.CLIENTS)
+@Campaign.Only
 class SecuredClientsIT {
-    private static final boolean IS_CAMPAIGN = System.getProperty("campaign", "").equals("secured-clients");
+    private static final boolean IS_CAMPAIGN = Campaign.isRunning();
     private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../.."));
     private static final int AT_ONCE = 2;
     private static final int RECORDS = 30;

@@ -1,5 +1,6 @@
 package io.tidemark.testing.system.clients;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.ServerCluster;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +76,7 @@ class SharedClusterIT {
     class OfLogLevels extends LogLevelCases {}
 
     @Nested
+    @Tag(Campaign.CLIENTS)
     class OfPackages extends PackageCases {}
 
     @Nested

@@ -2,6 +2,7 @@ package io.tidemark.testing.system.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.MetadataWriter;
 import io.tidemark.testing.cluster.Pause;
@@ -13,15 +14,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills and suspends three nodes of the distribution at random while metadata is written. The campaign {@code
- * controllers-real} runs for two minutes; a seed can be given.
+ * Kills and suspends three nodes of the distribution at random while metadata is written. The campaign
+ * runs for two minutes; a seed can be given.
  */
+@Tag(Campaign.PROCESSES)
 class ControllerProcessesIT {
-    private static final boolean IS_CAMPAIGN = System.getProperty("campaign", "").equals("controllers-real");
+    private static final boolean IS_CAMPAIGN = Campaign.isRunning();
     private static final long FAULTS_MS = IS_CAMPAIGN ? 120_000 : 12_000;
     private static final long QUIET_MS = 3_000;
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");

@@ -2,6 +2,7 @@ package io.tidemark.testing.system.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.MetadataWriter;
 import io.tidemark.testing.cluster.Pause;
@@ -20,16 +21,17 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Sends invalid data to the controllers' ports of three nodes of the distribution while metadata is written. The
- * campaign {@code controllers-hostile} sends 25 times as much.
+ * campaign sends 25 times as much.
  */
+@Tag(Campaign.PROCESSES)
 class HostilePortIT {
-    private static final boolean IS_CAMPAIGN = System.getProperty("campaign", "")
-            .equals("controllers-hostile");
+    private static final boolean IS_CAMPAIGN = Campaign.isRunning();
     private static final int ATTACKS_OF_A_KIND = IS_CAMPAIGN ? 100 : 4;
     private static final int AT_ONCE = 64;
     private static final int QUIET_MS = 3_000;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.tidemark.common.system.OutOfMemory;
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.AotCache;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.CreatedTopics;
@@ -46,14 +47,15 @@ import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts a node of the distribution with little memory of each kind. */
-@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
+@Tag(Campaign.PROCESSES)
+@Campaign.Only
 class NodeMemoryIT {
     private static final Path LAUNCHER = ChosenServers.script("tidemark");
     private static final String TOPIC = "filled";

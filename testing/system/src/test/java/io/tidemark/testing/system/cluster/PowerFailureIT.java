@@ -3,6 +3,7 @@ package io.tidemark.testing.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.LoopImages;
 import io.tidemark.testing.cluster.MetadataWriter;
@@ -18,16 +19,18 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Repeatedly cuts the power of three nodes of the distribution at the same moment, each on a file system of its own,
- * while metadata is written. The campaign {@code controllers-power} does it 30 times; {@code -Dseed=K} repeats the
+ * while metadata is written. The campaign does it 30 times; {@code -Dseed=K} repeats the
  * moments.
  */
+@Tag(Campaign.PROCESSES)
 class PowerFailureIT {
-    private static final int ROUNDS = System.getProperty("campaign", "").equals("controllers-power") ? 30 : 1;
+    private static final int ROUNDS = Campaign.isRunning() ? 30 : 1;
     private static final int NODES = 3;
     private static final int LONGEST_LOAD_MS = 1_500;
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");

@@ -2,6 +2,7 @@ package io.tidemark.testing.system.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.BuiltImage;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.system.operations.PageCommands;
@@ -12,12 +13,13 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the experiments of {@code docs/concepts} as written, and checks what each page asks its reader to notice. */
-@EnabledIfSystemProperty(named = "campaign", matches = "concepts", disabledReason = "takes five minutes")
+@Tag(Campaign.RELEASE)
+@Campaign.Only
 class ConceptPagesIT {
     private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../..")).toAbsolutePath();
     private static final Path COMPOSE_FILE = ROOT.resolve("deploy/docker-compose.yml");

@@ -3,6 +3,7 @@ package io.tidemark.testing.system.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.tls.TestAuthority;
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.BuiltImage;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.FreePorts;
@@ -26,9 +27,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -38,8 +39,9 @@ import org.testcontainers.kafka.KafkaContainer;
 import org.testcontainers.utility.DockerImageName;
 
 /** Runs the image in place of apache/kafka, confluentinc/cp-kafka and bitnami/kafka. */
+@Tag(Campaign.CLIENTS)
 @EnabledIf(value = "io.tidemark.testing.system.containers.ContainersIT#engineAnswers", disabledReason = "No Docker engine answers, or it has no compose plug-in")
-@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
+@Campaign.Only
 class DropInImageIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final List<String> CODECS = List.of("zstd", "snappy", "lz4");
@@ -54,7 +56,7 @@ class DropInImageIT {
                 Arguments.of("apache-ssl", "SSL", 1), Arguments.of("separate-controllers", "PLAINTEXT", 6),
                 Arguments.of("apache-sasl", "SASL_PLAINTEXT", 1), Arguments.of("apache-file", "SSL", 1),
                 Arguments.of("confluent-scram", "SASL_SSL", 1), Arguments.of("three-nodes", "SSL", 3))
-                .limit(System.getProperty("campaign", "").equals("containers") ? Long.MAX_VALUE : 5);
+                .limit(Campaign.isRunning() ? Long.MAX_VALUE : 5);
     }
 
     @ParameterizedTest(name = "{0}")

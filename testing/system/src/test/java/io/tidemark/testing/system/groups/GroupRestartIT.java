@@ -2,6 +2,7 @@ package io.tidemark.testing.system.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
@@ -16,17 +17,19 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.GroupProtocol;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Restarts brokers one after the other while a group reads what is written. The campaign {@code groups-restart}
+ * Restarts brokers one after the other while a group reads what is written. The campaign
  * restarts every node under full load, and checks the longest pause against its limit.
  */
+@Tag(Campaign.PROCESSES)
 class GroupRestartIT {
-    private static final boolean IS_CAMPAIGN = System.getProperty("campaign", "").equals("groups-restart");
+    private static final boolean IS_CAMPAIGN = Campaign.isRunning();
     private static final int PARTITIONS = IS_CAMPAIGN ? 60 : 6;
     private static final int MEMBERS = IS_CAMPAIGN ? 12 : 3;
     private static final int RECORDS_PER_S = IS_CAMPAIGN ? 5_000 : 500;

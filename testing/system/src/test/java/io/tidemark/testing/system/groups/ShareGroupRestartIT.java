@@ -2,6 +2,7 @@ package io.tidemark.testing.system.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
@@ -15,17 +16,18 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills brokers one after the other while a share group (KIP-932) accepts what is written. The campaign {@code
- * groups-restart} kills every node, under more load.
+ * Kills brokers one after the other while a share group (KIP-932) accepts what is written. The campaign
+ * kills every node, under more load.
  */
-@EnabledIfSystemProperty(named = "campaign", matches = ".+", disabledReason = "runs in the campaign long")
+@Tag(Campaign.PROCESSES)
+@Campaign.Only
 class ShareGroupRestartIT {
-    private static final boolean IS_CAMPAIGN = System.getProperty("campaign", "").equals("groups-restart");
+    private static final boolean IS_CAMPAIGN = Campaign.isRunning();
     private static final int PARTITIONS = 3;
     private static final int CONSUMERS = IS_CAMPAIGN ? 10 : 4;
     private static final int RECORDS_PER_S = IS_CAMPAIGN ? 2_000 : 300;

@@ -3,6 +3,7 @@ package io.tidemark.testing.system.healing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.LoopImages;
 import io.tidemark.testing.cluster.LoopImages.VolumeType;
 import io.tidemark.testing.cluster.SteadyProducer;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Another program takes the last byte of a leader's disk while a producer writes with acks=all. The other replicas have
  * room, so they lead, and the producer goes on within seconds. Later there is room again, and the leader comes back.
  */
+@Tag(Campaign.PROCESSES)
 class FullLeaderIT {
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");
     private static final String TOPIC = "full";
@@ -39,7 +42,7 @@ class FullLeaderIT {
 
     /** Each takes more than a minute. */
     static List<VolumeType> types() {
-        return "linux".equals(System.getProperty("campaign")) ? List.of(VolumeType.values())
+        return Campaign.isRunning() ? List.of(VolumeType.values())
                 : List.of(VolumeType.EXT4);
     }
 

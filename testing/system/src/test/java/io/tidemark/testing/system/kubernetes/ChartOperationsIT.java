@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,13 +18,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operates a release with running pods under load. {@code -Dchart.set=KEY=VALUE,...} overrides values of the chart. */
-@EnabledIfSystemProperty(named = "campaign", matches = "kubernetes", disabledReason = "runs pods for several minutes")
+@Tag(Campaign.RELEASE)
+@Campaign.Only
 class ChartOperationsIT {
     private static final String IMAGE = "localhost/tidemark-" + ProcessHandle.current().pid();
     private static final String ON_ONE_MACHINE = "pods.onePerMachine=false,brokers.resources.requests.cpu=250m";

@@ -4,6 +4,7 @@ import static io.tidemark.testing.system.kubernetes.KubernetesTestbed.await;
 import static io.tidemark.testing.system.kubernetes.KubernetesTestbed.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.system.migration.Releases;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,8 +16,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Installs the previous release's chart and image, upgrades both, and then recovers a lost quorum with the manual's
  * commands. {@code -Dupgrade.from} names another commit, or the distribution in a clone.
  */
-@EnabledIfSystemProperty(named = "campaign", matches = "kubernetes", disabledReason = "runs pods for several minutes")
+@Tag(Campaign.RELEASE)
+@Campaign.Only
 class ChartUpgradeIT {
     private static final String IMAGE = "localhost/tidemark-upgrade-" + ProcessHandle.current().pid();
     private static final Pattern SCRIPT = Pattern.compile("(?s)```bash\n(.*?)```");

@@ -3,14 +3,16 @@ package io.tidemark.testing.system.kubernetes;
 import static io.tidemark.testing.system.kubernetes.KubernetesTestbed.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.system.release.ReleaseFiles;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Installs the chart of {@code scripts/release}. */
-@EnabledIfSystemProperty(named = "campaign", matches = "release", disabledReason = "builds a release")
+@Tag(Campaign.RELEASE)
+@Campaign.Only
 class PackagedChartIT {
     @Test
     void theChartRunsTheImageOfItsReleaseAndPassesItsTest(@TempDir Path directory) throws Exception {

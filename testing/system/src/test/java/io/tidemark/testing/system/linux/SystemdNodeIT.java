@@ -2,6 +2,7 @@ package io.tidemark.testing.system.linux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,9 +11,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Installs the Debian package on Debian's kernel, and runs a node under its unit, with cgroups v2 and XFS. The tests share
  * that node, since a start takes long in an emulator. Those that restart it come last.
  */
-@EnabledIfSystemProperty(named = "campaign", matches = "linux", disabledReason = "boots a virtual machine")
+@Tag(Campaign.RELEASE)
+@Campaign.Only
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SystemdNodeIT {
     private static final int RECORDS = 2_400;

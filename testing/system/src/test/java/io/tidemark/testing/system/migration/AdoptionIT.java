@@ -3,6 +3,7 @@ package io.tidemark.testing.system.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import io.tidemark.testing.system.migration.AdoptionPage.Step;
 import java.nio.file.Path;
@@ -21,15 +22,18 @@ import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Adopts three secured nodes under applications that keep running. Two nodes stop in good order, and the last, which
- * then has no quorum, is killed; the campaign {@code adopt-killed} kills all.
+ * then has no quorum, is killed; the campaign of processes kills all.
  */
+@Tag(Campaign.CLIENTS)
+@Tag(Campaign.PROCESSES)
 class AdoptionIT {
-    private static final boolean KILLS_ALL = System.getProperty("campaign", "").equals("adopt-killed");
+    private static final boolean KILLS_ALL = Campaign.isRunning(Campaign.PROCESSES);
 
     @TempDir
     Path directory;

@@ -2,6 +2,7 @@ package io.tidemark.testing.system.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.AotCache;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Command;
@@ -21,8 +22,8 @@ import java.util.Set;
 
 /** Runs the commands of {@code docs/operations/adoption.md} in the folders of nodes, each of which stands for a machine. */
 final class AdoptionPage implements AutoCloseable {
-    /** The campaign {@code adopt-kafka-3} adopts Kafka 3.9. */
-    static final boolean IS_KAFKA_3 = System.getProperty("campaign", "").equals("adopt-kafka-3");
+    /** The campaign of clients adopts Kafka 3.9. */
+    static final boolean IS_KAFKA_3 = Campaign.isRunning(Campaign.CLIENTS);
     static final Path KAFKA = (IS_KAFKA_3 ? SecuredKafka.KAFKA_3 : SecuredKafka.KAFKA_4).toAbsolutePath();
 
     private static final Path PAGE = Path.of(System.getProperty("tidemark.root", "../.."),

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.sim.Seeds;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Command;
@@ -25,8 +26,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,7 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
  * same, and so must each replica after the adoption. The replicas differ from each other, since each has its own cleaner.
  * A seed does not repeat Kafka's timing, so a failed run keeps Kafka's files in {@code before-adoption}.
  */
-@EnabledIfSystemProperty(named = "campaign", matches = "aged-kafka", disabledReason = "takes minutes for each seed")
+@Tag(Campaign.CLIENTS)
+@Campaign.Only
 class AgedKafkaIT {
     private static final int SEEDS = 10;
 
@@ -68,7 +70,7 @@ class AgedKafkaIT {
     @Test
     void aMirrorAndEachAdoptedReplicaServeWhatKafkaServed(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
-        Seeds.forEach("aged-kafka", 0, SEEDS, seed -> {
+        Seeds.forEach(0, SEEDS, seed -> {
             Path home = Files.createDirectory(directory.toAbsolutePath().resolve("seed-" + seed));
             try (KafkaCluster kafka = KafkaCluster.format(home, ChosenServers.KAFKA_JARS, 3, SETTINGS)) {
                 new AgedRun(home, kafka, new SplittableRandom(seed)).run();

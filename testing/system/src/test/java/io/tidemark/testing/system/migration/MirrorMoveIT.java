@@ -3,6 +3,7 @@ package io.tidemark.testing.system.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.PreferredLeaders;
 import io.tidemark.testing.cluster.ServerCluster;
@@ -22,15 +23,17 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Moves running applications from three secured nodes of Kafka to three of Tidemark, while a node of each is killed. The
- * campaign {@code mirror-kafka-3} starts from Kafka 3.9.
+ * campaign starts from Kafka 3.9.
  */
+@Tag(Campaign.CLIENTS)
 class MirrorMoveIT {
-    private static final Path KAFKA = System.getProperty("campaign", "").equals("mirror-kafka-3")
+    private static final Path KAFKA = Campaign.isRunning()
             ? SecuredKafka.KAFKA_3 : SecuredKafka.KAFKA_4;
     private static final String SETTINGS = TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS
             + "default.replication.factor=3\ngroup.initial.rebalance.delay.ms=0\n";

@@ -17,11 +17,16 @@ import java.util.Set;
 
 /** Starts each node from an earlier release, or from this build once it is upgraded. */
 public final class Releases implements NodeLauncher {
+    private static final Path ROOT = Path.of(System.getProperty("tidemark.root", "../.."));
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
     private static final String BUILD = """
             source scripts/lib/java.sh
             source scripts/lib/releases.sh
             distribution_of "${1:-$released}"
+            """;
+    private static final String FIND = """
+            source scripts/lib/releases.sh
+            [[ -d $1 ]] || git rev-parse --verify --end-of-options "${1:-$released}^{commit}"
             """;
 
     private final Path earlier;
@@ -36,16 +41,14 @@ public final class Releases implements NodeLauncher {
 
     /** Returns {@code bin/tidemark} of a release, which is named as for the constructor. */
     public static Path launcherOf(String release) throws Exception {
-        Path root = Path.of(System.getProperty("tidemark.root", "../.."));
-        Command.Ended built = Command.in(root, "bash", "-euc", BUILD, "upgrade", release).run(BUILD_TIMEOUT);
+        Command.Ended built = Command.in(ROOT, "bash", "-euc", BUILD, "upgrade", release).run(BUILD_TIMEOUT);
         assertThat(built.exitCode()).as(built.err()).isZero();
-        return root.resolve(built.out().strip()).resolve("bin/tidemark");
+        return ROOT.resolve(built.out().strip()).resolve("bin/tidemark");
     }
 
-    /** Whether the earlier release lacks the operations that the console and {@code topics describe} send to nodes. */
-    boolean predatesConsole() throws Exception {
-        return Command.in(Path.of(System.getProperty("java.io.tmpdir")), earlier.toString(), "--version")
-                .output().contains(" 0.1.0");
+    /** Returns whether this clone has a release, which is named as for the constructor. A shallow clone has none. */
+    static boolean isAvailable(String release) throws Exception {
+        return Command.in(ROOT, "bash", "-euc", FIND, "upgrade", release).run(BUILD_TIMEOUT).exitCode() == 0;
     }
 
     void upgrade(int node) {

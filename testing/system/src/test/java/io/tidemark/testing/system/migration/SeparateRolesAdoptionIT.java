@@ -2,6 +2,7 @@ package io.tidemark.testing.system.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.FreePorts;
@@ -39,6 +40,7 @@ import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +48,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Adopts a controller with a dynamic quorum and frequent snapshots, and a broker with two log directories; goes back to
  * Kafka, and adopts them again after both were killed.
  */
+@Tag(Campaign.CLIENTS)
+@Tag(Campaign.PROCESSES)
 class SeparateRolesAdoptionIT {
     private static final String TOPIC = "orders";
     private static final String COPIES = "copies";

@@ -2,7 +2,9 @@ package io.tidemark.testing.system.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.FreePorts;
 import io.tidemark.testing.cluster.PreferredLeaders;
@@ -23,26 +25,30 @@ import java.util.List;
 import java.util.function.IntConsumer;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Rolls three loaded nodes from the previous release to this build, back, and forward again. It then raises the feature
- * levels, if this build has higher ones. {@code -Dupgrade.from} names another commit, or the directory of a distribution.
+ * Rolls three loaded nodes from the previous release to this build. The campaign also rolls them back and forward
+ * again, and then raises the feature levels, if this build has higher ones. {@code -Dupgrade.from} names another commit,
+ * or the directory of a distribution.
  */
-@EnabledIfSystemProperty(named = "campaign", matches = "upgrade", disabledReason = "builds the previous release")
+@Tag(Campaign.RELEASE)
 class UpgradeIT {
-    /** This node is killed instead of stopped, so that each release recovers the other's files. */
+    private static final String EARLIER = System.getProperty("upgrade.from", "");
+
+    /** This node is killed instead of stopped, so that this build recovers the files of both releases. */
     private static final int KILLED = 2;
 
     /** This build's highest level of {@code metadata.version}. */
     private static final int LEVEL = 4;
 
     /** The earlier release must keep this config of a topic, though it does not show it. */
-    private static final String NEW_KEY = "min.acks";
+    private static final String NEW_KEY = "retention.from.arrival.enable";
 
     private final List<String> users = new ArrayList<>();
     private Releases releases;
@@ -53,9 +59,14 @@ class UpgradeIT {
     private URI http;
     private boolean hasLowerLevel;
 
+    @BeforeAll
+    static void requireEarlierRelease() throws Exception {
+        assumeTrue(Releases.isAvailable(EARLIER), "needs git, and a clone that has the previous release");
+    }
+
     @BeforeEach
     void create(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        releases = new Releases(System.getProperty("upgrade.from", ""), "127.0.0.1");
+        releases = new Releases(EARLIER, "127.0.0.1");
         cluster = ShopCluster.create(directory.toAbsolutePath(), 3, true, releases);
         nodes = cluster.nodes();
         http = URI.create("http://127.0.0.1:" + FreePorts.take(1).getFirst());
@@ -73,16 +84,20 @@ class UpgradeIT {
     }
 
     @Test
-    void aLoadedClusterCanGoBackUntilItsLevelsAreRaised() throws Exception {
-        nodes.startAll();
-        cluster.provision();
-        hasLowerLevel = !commonMetadata().contains("feature metadata.version " + LEVEL);
-        workload.start(cluster.user("shop"));
-        readers.start();
-        writeEverything("before");
-
+    void aLoadedClusterRollsToThisBuild() throws Exception {
+        startEarlierRelease();
         roll(releases::upgrade);
-        cluster.run("configs set --topic shop-lines " + NEW_KEY + "=all");
+        writeEverything("upgraded");
+        readers.stop();
+        verify();
+    }
+
+    @Test
+    @Campaign.Only
+    void aLoadedClusterCanGoBackUntilItsLevelsAreRaised() throws Exception {
+        startEarlierRelease();
+        roll(releases::upgrade);
+        cluster.run("configs set --topic shop-lines " + NEW_KEY + "=false");
         cluster.run("configs set --all-brokers log.remote.copy.lag.ms=1");
         assertThat(call(HttpRequest.newBuilder(http.resolve("/subjects/lines/versions"))
                 .POST(HttpRequest.BodyPublishers.ofString("{\"schema\":\"\\\"string\\\"\"}"))))
@@ -110,9 +125,22 @@ class UpgradeIT {
         assertThat(ClusterContents.of(cluster)).containsExactlyElementsOf(contents)
                 .anyMatch(line -> line.contains(NEW_KEY));
         workload.start(cluster.user("shop"));
-        workload.verify();
         assertThat(call(HttpRequest.newBuilder(http.resolve("/schemas/ids/1"))))
                 .contains("string");
+        verify();
+    }
+
+    private void startEarlierRelease() throws Exception {
+        nodes.startAll();
+        cluster.provision();
+        hasLowerLevel = !commonMetadata().contains("feature metadata.version " + LEVEL);
+        workload.start(cluster.user("shop"));
+        readers.start();
+        writeEverything("before");
+    }
+
+    private void verify() throws Exception {
+        workload.verify();
         for (int node : nodes.nodes())
             assertThat(Files.readAllLines(nodes.output(node)))
                     .noneMatch(StoredFormatsIT.DAMAGE.asPredicate());
@@ -121,10 +149,7 @@ class UpgradeIT {
     private void roll(IntConsumer install) throws Exception {
         List<String> metadata = commonMetadata();
         for (int node : nodes.nodes()) {
-            if (node == KILLED)
-                nodes.process(node).kill();
-            else
-                assertThat(nodes.process(node).terminate()).isZero();
+            stop(node);
             install.accept(node);
             nodes.start(node);
             String status = awaitHealthy();
@@ -140,6 +165,17 @@ class UpgradeIT {
                     .isInstanceOf(TopicAuthorizationException.class);
     }
 
+    /** The earlier release refuses a journal that has records, so the way back needs a clean stop of this build. */
+    private void stop(int node) throws Exception {
+        if (node == KILLED) {
+            nodes.process(node).kill();
+            if (!releases.isUpgraded(node))
+                return;
+            nodes.start(node);
+        }
+        assertThat(nodes.process(node).terminate()).isZero();
+    }
+
     private List<String> commonMetadata() throws Exception {
         return ClusterContents.ofMetadata(cluster).stream().filter(line -> !line.contains(NEW_KEY)).toList();
     }
@@ -148,15 +184,13 @@ class UpgradeIT {
         assertThat(status).contains("different versions").doesNotContain("features upgrade");
         if (hasLowerLevel)
             assertThat(cluster.execute("features upgrade metadata.version=" + LEVEL).exitCode()).isNotZero();
-        assertThat(cluster.execute("configs set --topic shop-payments " + NEW_KEY + "=all").exitCode())
+        assertThat(cluster.execute("configs set --topic shop-payments " + NEW_KEY + "=false").exitCode())
                 .isNotZero();
-        boolean isPartial = releases.predatesConsole();
         String topic = cluster.run("topics describe shop-lines");
         assertThat(topic).contains("shop-lines-0", "shop-lines-1", "shop-lines-2");
-        assertThat(topic.contains("earlier release")).as(topic).isEqualTo(isPartial);
         for (int i = 0; i < 5 && releases.isUpgraded(1); i++) {
             String page = call(HttpRequest.newBuilder(http.resolve("/console/groups")));
-            assertThat(page.contains("Some groups are missing")).as(page).isEqualTo(isPartial);
+            assertThat(page).doesNotContain("Some groups are missing");
         }
     }
 

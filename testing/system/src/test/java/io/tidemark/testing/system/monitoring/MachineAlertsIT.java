@@ -3,6 +3,7 @@ package io.tidemark.testing.system.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.LoopImages;
 import io.tidemark.testing.cluster.NodeHosts;
 import io.tidemark.testing.cluster.Pause;
@@ -18,12 +19,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The alerts of clocks, disks and repeated restarts, on machines that have these faults. */
-@EnabledIfSystemProperty(named = "campaign", matches = "alerts", disabledReason = "takes minutes")
+@Tag(Campaign.CLIENTS)
+@Campaign.Only
 class MachineAlertsIT {
     private static final int NODES = 3;
     private static final int WRONG_CLOCK = 1;

@@ -3,6 +3,7 @@ package io.tidemark.testing.system.rehearsal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.Removal;
 import java.time.Duration;
@@ -27,11 +28,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
@@ -39,7 +40,8 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
  * One bad week of a secured cluster under load. Each day ends with a healthy cluster and an audit of all records. The
  * week goes on after a failed day, and any days can run alone: without Monday, the cluster begins with this build.
  */
-@EnabledIfSystemProperty(named = "campaign", matches = "rehearsal", disabledReason = "only in the campaign rehearsal")
+@Tag(Campaign.RELEASE)
+@Campaign.Only
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RehearsalIT {

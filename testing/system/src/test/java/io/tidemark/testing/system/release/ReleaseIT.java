@@ -6,15 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.Command;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Installs the archive, the image and the Debian package. */
-@EnabledIfSystemProperty(named = "campaign", matches = "release", disabledReason = "builds a release")
+@Tag(Campaign.RELEASE)
+@Campaign.Only
 class ReleaseIT {
     private static final String UNPACK = "mkdir /opt/tidemark; tar xzf tidemark-" + ReleaseFiles.VERSION
             + ".tar.gz --strip-components=1 -C /opt/tidemark";

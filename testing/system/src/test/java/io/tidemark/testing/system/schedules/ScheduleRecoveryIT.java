@@ -2,6 +2,7 @@ package io.tidemark.testing.system.schedules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.NodeHosts;
 import io.tidemark.testing.cluster.Pause;
@@ -14,12 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each schedule is delivered once, and not early, across mirrors, restores, restarts and jumps of clocks. */
-@EnabledIfSystemProperty(named = "campaign", matches = "schedules", disabledReason = "starts several clusters")
+@Tag(Campaign.PROCESSES)
+@Campaign.Only
 class ScheduleRecoveryIT {
     /** For how long a test watches for a delivery that must not happen. A scheduler looks twice a second. */
     private static final int WATCH_MS = 3_000;

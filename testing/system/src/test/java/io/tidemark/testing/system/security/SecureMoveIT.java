@@ -3,6 +3,7 @@ package io.tidemark.testing.system.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.tls.TestAuthority;
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.FreePorts;
 import io.tidemark.testing.cluster.SteadyProducer;
@@ -21,16 +22,17 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Moves three nodes from plaintext to SASL_SSL in the steps of {@code docs/operations/security.md}, and then exchanges
  * their certificates, while a producer writes that has the timeouts and retries of Kafka's client. No send may fail.
  */
-@EnabledIfSystemProperty(named = "campaign", matches = "secure-move", disabledReason = "restarts nodes nine times")
+@Tag(Campaign.PROCESSES)
+@Campaign.Only
 class SecureMoveIT {
     private static final int NODES = 3;
     private static final int PARTITIONS = 3;

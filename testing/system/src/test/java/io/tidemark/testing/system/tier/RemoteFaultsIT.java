@@ -4,6 +4,7 @@ import static io.tidemark.testing.cluster.TieredCluster.await;
 import static io.tidemark.testing.cluster.TieredCluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.PreferredLeaders;
 import io.tidemark.testing.cluster.S3Bucket;
@@ -20,13 +21,14 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes are killed while they upload, and the store fails and is away, while a producer writes. */
-@EnabledIfSystemProperty(named = "campaign", matches = "remote-faults", disabledReason = "takes seven minutes")
+@Tag(Campaign.PROCESSES)
+@Campaign.Only
 class RemoteFaultsIT {
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");
     private static final NumberedRecords EVENTS = new NumberedRecords(new TopicPartition("events", 0), 1);

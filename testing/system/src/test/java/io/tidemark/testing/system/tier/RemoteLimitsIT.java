@@ -7,6 +7,7 @@ import static org.apache.kafka.common.config.ConfigResource.Type.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.LoopImages;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.PreferredLeaders;
@@ -24,12 +25,13 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What limits uploads and downloads: lags, quotas, the backlog's share of the disk, and stores that do not serve. */
-@EnabledIfSystemProperty(named = "campaign", matches = "remote-faults", disabledReason = "takes five minutes")
+@Tag(Campaign.PROCESSES)
+@Campaign.Only
 class RemoteLimitsIT {
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");
     private static final TopicPartition PARTITION = new TopicPartition("events", 0);

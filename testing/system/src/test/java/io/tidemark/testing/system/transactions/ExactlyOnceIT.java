@@ -2,6 +2,7 @@ package io.tidemark.testing.system.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.ChosenServers;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.ServerCluster;
@@ -25,15 +26,17 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs two copiers in one group while each node is killed, and checks that a reader of committed records finds each
- * copy once. The campaign {@code exactly-once} does it for longer.
+ * copy once. The campaign does it for longer.
  */
+@Tag(Campaign.PROCESSES)
 class ExactlyOnceIT {
-    private static final boolean IS_CAMPAIGN = System.getProperty("campaign", "").equals("exactly-once");
+    private static final boolean IS_CAMPAIGN = Campaign.isRunning();
     private static final int ROUNDS = IS_CAMPAIGN ? 20 : 1;
     private static final int RECORDS_AT_ONCE = 1_000;
     private static final int PARTITIONS = 4;

@@ -57,7 +57,7 @@ public final class InternalTopicKeys {
     public static final ConfigKey<Integer> SCHEMA_ID_FLOOR = TABLE.count("schema.id.floor", 0).atLeast(0)
             .dynamic().served().own()
             .doc("New schemas get ids above this one. The cluster raises it when `_schemas` may have lost schemas,"
-                    + " so that no id is used twice.");
+                    + " to skip the ids that those may have had.");
 
     private InternalTopicKeys() {}
 }

@@ -66,18 +66,17 @@ final class BodyBuffer {
     /**
      * Returns the request's body, which stays counted until the reply replaces it.
      *
-     * @param declared applies only if the body is neither UTF-8 nor UTF-16, since some clients mislabel those
+     * @param declared applies only if the body has no byte-order mark and is not UTF-8, since some clients mislabel those
      */
     String takeText(Charset declared) throws HttpRefusal {
-        Charset charset = Stream.of(TextEncoding.charsetOf(ByteBuffer.wrap(bytes, 0, length)), declared)
-                .filter(each -> ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes, 0, length), each))
-                .findFirst()
+        byte[] body = takeBytes();
+        return Stream.of(TextEncoding.charsetOf(body), declared)
+                .filter(charset -> ByteBufUtil.isText(Unpooled.wrappedBuffer(body), charset))
+                .map(charset -> TextEncoding.stripMark(new String(body, charset)))
+                .filter(text -> text.indexOf(0) < 0).findFirst()
                 .orElseThrow(() -> new HttpRefusal(HttpResponseStatus.BAD_REQUEST,
-                        "The request body is not valid UTF-8. Convert it, or name its charset in the Content-Type."));
-        String text = TextEncoding.stripMark(new String(bytes, 0, length, charset));
-        bytes = EMPTY;
-        length = 0;
-        return text;
+                        "The request body is not valid UTF-8, or has zero bytes as UTF-16 without a byte-order mark does."
+                                + " Convert it, or name its charset in the Content-Type."));
     }
 
     /** Returns the request's body as it was sent. It stays counted until the reply replaces it. */

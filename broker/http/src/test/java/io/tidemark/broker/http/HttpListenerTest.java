@@ -117,6 +117,10 @@ class HttpListenerTest {
             String bytes = new String("\uFEFFé".getBytes(charset), StandardCharsets.ISO_8859_1);
             assertThat(client.send(post("/body", bytes)).read().body()).isEqualTo("é");
         }
+        String wide = "POST /body HTTP/1.1\nContent-Type: text/plain; charset=utf-16le\nContent-Length: 2\n\n";
+        assertThat(client.send(wide + "a\0").read().body()).isEqualTo("a");
+        assertThat(node.connect().send(post("/body", "a\0")).read().body())
+                .contains("UTF-16 without a byte-order mark");
         String declared = "POST /body HTTP/1.1\nContent-Type: text/plain; charset=windows-1252\nContent-Length: 2\n\n";
         assertThat(client.send(declared + "éa").read().body()).isEqualTo("éa");
         assertThat(client.send(declared + "Ã©").read().body()).isEqualTo("é");

@@ -34,7 +34,7 @@ final class ConfigurationPage {
             Names, types and units are Kafka's, so a file that was written for Kafka is read here. An empty file is enough for \
             a single node that serves this machine.
 
-            **How the file is read.** Java's properties syntax, in UTF-8, or in UTF-16 as Windows saves it. Blanks \
+            **How the file is read.** Java's properties syntax, in UTF-8, or in UTF-16 with a byte-order mark. Blanks \
             around a value do not count, quotes do, and a comment needs a line of its own. Placeholders of \
             [config providers](../operations/security.md#secrets-from-files-and-variables) such as `${env:NAME}` are replaced; `~` and \
             `${NAME}` are not. Of several lines with one key the last counts, with a warning. Lists have commas between their items. A \

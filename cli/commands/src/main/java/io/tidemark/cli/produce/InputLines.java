@@ -5,6 +5,7 @@ import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.TextFile;
 import io.tidemark.common.text.LineReader;
 import io.tidemark.common.text.LineTooLong;
+import io.tidemark.common.text.TextEncoding;
 import java.io.Closeable;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -98,7 +99,7 @@ final class InputLines implements Closeable {
         Path file = files.get(opened.size());
         opened.add(new Opened(file, linesBefore));
         in = new Counted(file.equals(STDIN) ? stdin : TextFile.openBytes(file));
-        return content.isText() ? TextFile.asUtf8(in) : in;
+        return content.isText() ? TextEncoding.textToUtf8(in) : in;
     }
 
     private byte[] readWhole(InputStream file) throws IOException {
@@ -122,6 +123,11 @@ final class InputLines implements Closeable {
 
     boolean isWhole() {
         return content.isWhole();
+    }
+
+    /** Whether the line that was read last is the first of its file. */
+    boolean isFirstOfFile() {
+        return lines != null && lines.lineNumber() == 1;
     }
 
     int maxLineBytes() {

@@ -15,6 +15,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the lines of one {@link ProduceCommand}, and reports the result. Owned by the command's thread. */
@@ -95,13 +96,18 @@ final class ProduceRun {
     }
 
     /**
-     * Warns once about a line that is not UTF-8. It is written unchanged, but most consumers will decode it as UTF-8.
+     * Warns once about a line that is not UTF-8. It may be binary and is written unchanged, but most consumers will decode it
+     * as UTF-8. A first line with a zero byte suggests UTF-16, whose bytes are often valid UTF-8 as well.
      */
     private void warnUnlessUtf8(byte[] text) {
-        if (hasWarnedOfEncoding || lines.isWhole() || TextEncoding.isUtf8(text))
+        if (hasWarnedOfEncoding || lines.isWhole())
             return;
-        hasWarnedOfEncoding = true;
-        err.println(currentLine() + " is not in UTF-8 and is written byte for byte; " + TextFile.CONVERT);
+        boolean hasZero = lines.isFirstOfFile() && Utils.utf8(text).indexOf(0) >= 0;
+        hasWarnedOfEncoding = hasZero || !TextEncoding.isUtf8(text);
+        if (hasZero)
+            err.println(currentLine() + " is written byte for byte, but " + TextEncoding.ZERO_BYTES);
+        else if (hasWarnedOfEncoding)
+            err.println(currentLine() + " is not in UTF-8 and is written byte for byte; " + TextFile.CONVERT);
     }
 
     private int conclude(ClusterClient clusterClient, @Nullable String problem) throws CommandException {

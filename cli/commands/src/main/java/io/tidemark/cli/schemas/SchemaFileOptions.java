@@ -11,9 +11,7 @@ import io.tidemark.common.admin.registry.VersionName;
 import io.tidemark.common.admin.text.TextFile;
 import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.schema.SchemaType;
-import io.tidemark.common.text.TextEncoding;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,10 +55,8 @@ final class SchemaFileOptions {
     }
 
     private static String text(Path file) throws CommandException {
-        byte[] bytes = TextFile.bytes(file, MAX_FILE_BYTES);
-        String text = TextEncoding.decode(ByteBuffer.wrap(bytes));
         // The registry stores no comments, so their encoding does not matter.
-        TextFile.requireDecoded(file, bytes, withoutComments(text));
+        String text = TextFile.read(file, MAX_FILE_BYTES, SchemaFileOptions::withoutComments);
         if (text.isBlank())
             throw new CommandException("'" + file + "' is empty");
         return text;

@@ -93,6 +93,8 @@ final class PasswordOptions {
             throw new CommandException(length == 0 ? "The password is empty"
                     : "The password is longer than " + MAX_CHARS + " characters");
         String password = new String(start, 0, length);
+        if (password.indexOf(0) >= 0)
+            throw new CommandException("The password " + TextEncoding.ZERO_BYTES);
         if (password.indexOf(TextEncoding.MALFORMED) >= 0)
             throw new CommandException("The password is not in UTF-8; " + TextFile.CONVERT);
         return password;

@@ -77,7 +77,8 @@ class OffsetLinesTest {
     void eachFormIsReadInEachEncoding(String text) throws Exception {
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE,
                 StandardCharsets.UTF_16BE)) {
-            for (String saved : List.of(text, "\uFEFF" + text.replace("\n", "\r\n")))
+            String mark = charset.equals(StandardCharsets.UTF_8) ? "" : "\uFEFF";
+            for (String saved : List.of(mark + text, "\uFEFF" + text.replace("\n", "\r\n")))
                 assertThat(OffsetLines.read(Files.writeString(folder.resolve("saved"), saved, charset),
                         "billing"))
                         .isEqualTo(Map.of(new TopicPartition("a", 0), 1234L, new TopicPartition("b", 1), 7L));

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import org.apache.kafka.common.utils.Utils;
 
 /**
- * The entries of a properties file, in their order. Accepts UTF-8 and UTF-16, with or without a byte-order mark,
+ * The entries of a properties file, in their order. Accepts UTF-8, UTF-16 with a byte-order mark,
  * comments in another encoding, and unusual blanks.
  *
  * @param entries the values by name; the last of several lines with one name counts, as in Kafka
@@ -34,7 +35,7 @@ public record PropertiesText(Map<String, String> entries, Set<String> repeated) 
     static PropertiesText parse(ByteBuffer bytes) throws ConfigException {
         if (bytes.remaining() > MAX_FILE_BYTES)
             throw problem("has " + bytes.remaining() + " bytes, but may have " + MAX_FILE_BYTES + " at most");
-        String text = PropertiesDecoder.decode(bytes);
+        String text = decode(bytes);
         String beginning = text.stripLeading();
         if (beginning.startsWith("{") || beginning.startsWith("<"))
             throw problem("is not a properties file: save it as plain text, with lines such as node.id=1");
@@ -49,6 +50,14 @@ public record PropertiesText(Map<String, String> entries, Set<String> repeated) 
         }
         check(collector.entries);
         return new PropertiesText(collector.entries, collector.repeated);
+    }
+
+    private static String decode(ByteBuffer bytes) throws ConfigException {
+        try {
+            return PropertiesDecoder.decode(Utils.toArray(bytes));
+        } catch (IOException _) {
+            throw problem(TextEncoding.ZERO_BYTES);
+        }
     }
 
     /** Returns a copy with other values for some names, which need not be in the file. */

@@ -21,7 +21,7 @@ public final class LineReader {
     private long lines;
 
     /**
-     * Reads the first bytes of the stream to detect its encoding.
+     * Reads the first bytes of the stream, which may be a byte-order mark.
      *
      * @param maxLineBytes the longest line that is accepted, without its line ending
      */

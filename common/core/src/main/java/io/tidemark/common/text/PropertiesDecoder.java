@@ -1,6 +1,6 @@
 package io.tidemark.common.text;
 
-import java.nio.ByteBuffer;
+import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,7 +16,7 @@ public final class PropertiesDecoder {
      * Decodes a file. Bytes that are invalid in its encoding become {@link TextEncoding#MALFORMED}, which is harmless
      * in a comment. Unusual blanks in and around keys are replaced or removed, since they would make a different key.
      */
-    public static String decode(ByteBuffer file) {
+    public static String decode(byte[] file) throws IOException {
         return BEFORE_VALUE.matcher(TextEncoding.decode(file)).replaceAll(before -> Matcher.quoteReplacement(
                 before.group().replaceAll("\\p{Cf}", "").replaceAll("\\p{Zs}", " ")));
     }

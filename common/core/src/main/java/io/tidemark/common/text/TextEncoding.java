@@ -1,6 +1,7 @@
 package io.tidemark.common.text;
 
-import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -9,35 +10,87 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 import org.apache.commons.io.input.ReaderInputStream;
-import org.jspecify.annotations.Nullable;
 
-/** The encodings that are detected from a text's first bytes; UTF-8 where nothing else is detected. */
-public enum TextEncoding {
-    UTF_8(StandardCharsets.UTF_8), //
-    UTF_16LE(StandardCharsets.UTF_16LE), //
-    UTF_16BE(StandardCharsets.UTF_16BE);
+/** Decodes text, which is in UTF-8 unless it begins with a byte-order mark of UTF-16. No encoding is guessed. */
+public final class TextEncoding {
 
     /** Replaces bytes that are invalid in the encoding. */
     public static final char MALFORMED = '\uFFFD';
+    /** The problem of a text with zero bytes. UTF-16 has one in each ASCII character, and so can be valid UTF-8 too. */
+    public static final String ZERO_BYTES = "has zero bytes, as UTF-16 without a byte-order mark does; save it as UTF-8";
 
     private static final int MAX_MARK_BYTES = 3;
 
-    private final Charset charset;
+    private TextEncoding() {}
 
-    TextEncoding(Charset charset) {
-        this.charset = charset;
+    private static BOMInputStream withoutMark(byte[] text) throws IOException {
+        return BOMInputStream.builder().setByteArray(text)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE).get();
     }
 
-    /** The byte-order mark in this encoding. */
-    private byte[] mark() {
-        return "\uFEFF".getBytes(charset);
+    /** Returns the character set that a text's byte-order mark names; UTF-8 if it has none. */
+    public static Charset charsetOf(byte[] text) {
+        try (BOMInputStream in = withoutMark(text)) {
+            return in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : StandardCharsets.UTF_8;
+        } catch (IOException e) {
+            throw new IllegalStateException("an array cannot fail to be read", e);
+        }
     }
 
-    /** Decodes a whole text, without its byte-order mark; invalid bytes become {@link #MALFORMED}. */
-    public static String decode(ByteBuffer text) {
-        return stripMark(charsetOf(text).decode(text.duplicate()).toString());
+    /**
+     * Decodes a whole text, without its byte-order mark; invalid bytes become {@link #MALFORMED}.
+     *
+     * @throws IOException if it has {@link #ZERO_BYTES}
+     */
+    public static String decode(byte[] bytes) throws IOException {
+        String text = stripMark(new String(bytes, charsetOf(bytes)));
+        if (text.indexOf(0) >= 0)
+            throw new IOException("it " + ZERO_BYTES);
+        return text;
+    }
+
+    /** Converts a stream that begins with a byte-order mark to UTF-8 without it. Any other may be binary, and is unchanged. */
+    public static InputStream toUtf8(InputStream in) throws IOException {
+        return toUtf8(head(in), in);
+    }
+
+    /** As {@link #toUtf8(InputStream)} for a stream that must be text: fails if it begins with {@link #ZERO_BYTES}. */
+    public static InputStream textToUtf8(InputStream in) throws IOException {
+        byte[] head = head(in);
+        decode(head);
+        return toUtf8(head, in);
+    }
+
+    /**
+     * Reads the bytes that may be a mark. {@link BOMInputStream} gets only these, since it would wait for more input after
+     * a short first line from a terminal or a pipe.
+     */
+    private static byte[] head(InputStream in) throws IOException {
+        ByteArrayOutputStream head = new ByteArrayOutputStream();
+        for (int next = in.read(); next >= 0; next = in.read()) {
+            head.write(next);
+            if (next == '\n' || head.size() == MAX_MARK_BYTES)
+                break;
+        }
+        return head.toByteArray();
+    }
+
+    private static InputStream toUtf8(byte[] head, InputStream rest) throws IOException {
+        Charset charset = charsetOf(head);
+        InputStream text = new SequenceInputStream(withoutMark(head), rest);
+        if (charset.equals(StandardCharsets.UTF_8))
+            return text;
+        return new FilterInputStream(ReaderInputStream.builder()
+                .setReader(new InputStreamReader(text, charset)).setCharset(StandardCharsets.UTF_8).get()) {
+            /** The converter would wait until it has filled the array. */
+            @Override
+            public int read(byte[] into, int from, int length) throws IOException {
+                return in.read(into, from, Math.min(length, Math.max(1, in.available())));
+            }
+        };
     }
 
     /** Returns a decoded text without its byte-order mark. */
@@ -45,22 +98,7 @@ public enum TextEncoding {
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
-    /** Returns the character set in which {@link #decode} reads a text. */
-    public static Charset charsetOf(ByteBuffer text) {
-        byte[] head = new byte[Math.min(MAX_MARK_BYTES, text.remaining())];
-        text.duplicate().get(head);
-        return Arrays.stream(values()).filter(each -> startsWith(head, each.mark())).findFirst()
-                .orElseGet(() -> withoutMark(head)).charset;
-    }
-
-    /** Detects UTF-16 by a zero byte in the first character, which is nearly always ASCII; UTF-8 has none there. */
-    private static TextEncoding withoutMark(byte[] head) {
-        if (head.length < 2 || (head[0] == 0) == (head[1] == 0))
-            return UTF_8;
-        return head[0] == 0 ? UTF_16BE : UTF_16LE;
-    }
-
-    /** Whether the bytes are valid UTF-8. */
+    /** Whether the bytes are valid UTF-8. Allocates nothing for ASCII. */
     public static boolean isUtf8(byte[] text) {
         int at = 0;
         while (at < text.length && text[at] >= 0) at++;
@@ -72,44 +110,5 @@ public enum TextEncoding {
         } catch (CharacterCodingException another) {
             return false;
         }
-    }
-
-    /**
-     * Converts a text that begins with a byte-order mark to UTF-8 without the mark; returns any other text unchanged.
-     * Blocks for only the first byte where that is not part of a mark, since the text may be typed interactively.
-     */
-    public static InputStream toUtf8(InputStream text) throws IOException {
-        byte[] head = new byte[0];
-        while (head.length < MAX_MARK_BYTES) {
-            int next = text.read();
-            if (next < 0)
-                break;
-            head = Arrays.copyOf(head, head.length + 1);
-            head[head.length - 1] = (byte) next;
-            TextEncoding marked = beginningWith(head);
-            if (marked == null)
-                break;
-            if (marked.mark().length == head.length)
-                return marked.reencoded(text);
-        }
-        return new SequenceInputStream(new ByteArrayInputStream(head), text);
-    }
-
-    private static @Nullable TextEncoding beginningWith(byte[] head) {
-        for (TextEncoding encoding : values()) {
-            if (startsWith(encoding.mark(), head))
-                return encoding;
-        }
-        return null;
-    }
-
-    private static boolean startsWith(byte[] bytes, byte[] first) {
-        return bytes.length >= first.length && Arrays.equals(bytes, 0, first.length, first, 0, first.length);
-    }
-
-    private InputStream reencoded(InputStream text) throws IOException {
-        return this == UTF_8 ? text
-                : ReaderInputStream.builder().setReader(new InputStreamReader(text, charset))
-                        .setCharset(StandardCharsets.UTF_8).get();
     }
 }

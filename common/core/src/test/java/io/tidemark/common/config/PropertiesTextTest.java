@@ -26,13 +26,20 @@ class PropertiesTextTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void aFileIsTheSameInEachEncodingThatItTells(String encoding) throws Exception {
-        for (String mark : List.of("\uFEFF", "")) {
+        for (String mark : encoding.equals("UTF-8") ? List.of("\uFEFF", "") : List.of("\uFEFF")) {
             NodeConfig config = load(mark + "node.id=7\r\nlog.dirs=/data/Gezeiten-Ä\r\n",
                     Charset.forName(encoding))
                     .config();
             assertThat(config.nodeId()).isEqualTo(7);
             assertThat(config.logDirs()).containsExactly(Path.of("/data/Gezeiten-Ä"));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void utf16WithoutAMarkIsRefused(String encoding) throws Exception {
+        assertThat(problems("node.id=7\r\n", Charset.forName(encoding))).containsExactly(
+                "The file has zero bytes, as UTF-16 without a byte-order mark does; save it as UTF-8.");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LineReaderTest {
@@ -74,9 +75,12 @@ class LineReaderTest {
     }
 
     /** Interactive input must be processed line by line. */
-    @Test
-    void aShortFirstLineIsThereBeforeTheNextOne() throws Exception {
-        InputStream typed = new SequenceInputStream(stream("\n"), new InputStream() {
+    @ParameterizedTest
+    @CsvSource({"UTF-8, '', ''", "UTF-8, '', a", "UTF-8, '', ab", "UTF-8, '', abc", "UTF-8, \uFEFF, ''",
+        "UTF-16LE, \uFEFF, ''", "UTF-16BE, \uFEFF, a"})
+    void aShortFirstLineIsThereBeforeTheNextOne(String encoding, String mark, String line) throws Exception {
+        InputStream first = stream(mark + line + "\n", Charset.forName(encoding));
+        InputStream typed = new SequenceInputStream(first, new InputStream() {
             @Override
             public int read() {
                 throw new AssertionError("asked for the second line");
@@ -87,7 +91,8 @@ class LineReaderTest {
                 return read();
             }
         });
-        assertThat(new LineReader(typed, MAX_LINE_BYTES).next()).isEmpty();
+        assertThat(new LineReader(typed, MAX_LINE_BYTES).next()).asString(StandardCharsets.UTF_8)
+                .isEqualTo(line);
     }
 
     @Test

@@ -4,7 +4,8 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.admin.text.TextFile;
 import io.tidemark.common.text.PropertiesDecoder;
-import java.nio.ByteBuffer;
+import io.tidemark.common.text.TextEncoding;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -176,7 +177,9 @@ record ContainerSettings(Path root, KafkaVariables variables, DataDirectory data
     /** The error does not name the file, since the password itself is often given by mistake. */
     private static String password(Path file, String key) throws CommandException {
         try {
-            return PropertiesDecoder.decode(ByteBuffer.wrap(TextFile.bytes(file, MAX_SECRET_BYTES))).strip();
+            return PropertiesDecoder.decode(TextFile.bytes(file, MAX_SECRET_BYTES)).strip();
+        } catch (IOException e) {
+            throw new CommandException("The file of " + variableOf(key) + " " + TextEncoding.ZERO_BYTES, e);
         } catch (CommandException e) {
             throw new CommandException(
                     ("%s must name a file in /%s that has the password, and that the container's"

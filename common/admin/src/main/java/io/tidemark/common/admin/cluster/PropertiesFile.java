@@ -10,13 +10,12 @@ import io.tidemark.common.system.OsDisk;
 import io.tidemark.common.text.PropertiesDecoder;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 
-/** Reads a properties file of the operator, in any encoding that {@link PropertiesDecoder} detects. */
+/** Reads a properties file of the operator. */
 public final class PropertiesFile {
     private static final int MAX_BYTES = 16 << 20;
 
@@ -27,8 +26,10 @@ public final class PropertiesFile {
         byte[] bytes = TextFile.bytes(file, MAX_BYTES);
         Properties properties = new Properties();
         try {
-            properties.load(new StringReader(PropertiesDecoder.decode(ByteBuffer.wrap(bytes))));
-        } catch (IOException | IllegalArgumentException e) {
+            properties.load(new StringReader(PropertiesDecoder.decode(bytes)));
+        } catch (IOException e) {
+            throw TextFile.failure(file, e);
+        } catch (IllegalArgumentException e) {
             throw new CommandException("'" + ConsoleText.sanitize(file.toString())
                     + "' is not a properties file (" + e.getMessage() + "); write a backslash as two", e);
         }

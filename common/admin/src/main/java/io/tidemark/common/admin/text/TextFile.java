@@ -3,21 +3,17 @@ package io.tidemark.common.admin.text;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.system.IoReason;
 import io.tidemark.common.text.TextEncoding;
-import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 
 /**
- * Reads the files that users give to commands. Text is in UTF-8 or UTF-16, with or without a byte-order mark, as
- * {@link TextEncoding} detects it. A file may be a pipe, and {@code -} is stdin.
+ * Reads the files that users give to commands. Text is in UTF-8, or in UTF-16 with a byte-order mark.
+ * A file may be a pipe, and {@code -} is stdin.
  */
 public final class TextFile {
     public static final Path STDIN = Path.of("-");
@@ -25,16 +21,24 @@ public final class TextFile {
     /** The advice for a text in neither encoding. */
     public static final String CONVERT = "'iconv -f WINDOWS-1252 -t UTF-8' changes a text of Windows";
 
-    private static final int UTF_16_CHAR_BYTES = 2;
-
     private TextFile() {}
 
     /** Returns a whole text; fails if it has bytes that its encoding does not allow. */
     public static String read(Path file, int maxBytes) throws CommandException {
+        return read(file, maxBytes, UnaryOperator.identity());
+    }
+
+    /** Returns a whole text, whose comments may be in any encoding. */
+    public static String read(Path file, int maxBytes, UnaryOperator<String> withoutComments)
+            throws CommandException {
         byte[] bytes = bytes(file, maxBytes);
-        String text = TextEncoding.decode(ByteBuffer.wrap(bytes));
-        requireDecoded(file, bytes, text);
-        return text;
+        try {
+            String text = TextEncoding.decode(bytes);
+            requireDecoded(file, bytes, withoutComments.apply(text));
+            return text;
+        } catch (IOException e) {
+            throw failure(file, e);
+        }
     }
 
     /** Fails if a part of a file's text has lost characters in decoding. Other parts, such as comments, may have. */
@@ -60,21 +64,11 @@ public final class TextFile {
     public static InputStream open(Path file) throws IOException {
         InputStream in = openBytes(file);
         try {
-            return asUtf8(in);
+            return TextEncoding.textToUtf8(in);
         } catch (IOException e) {
             in.close();
             throw e;
         }
-    }
-
-    /** Like {@link TextEncoding#toUtf8}, for what cannot be binary: it detects UTF-16 without a byte-order mark too. */
-    public static InputStream asUtf8(InputStream text) throws IOException {
-        byte[] head = text.readNBytes(UTF_16_CHAR_BYTES);
-        Charset charset = TextEncoding.charsetOf(ByteBuffer.wrap(head));
-        String first = new String(head, charset);
-        if (!charset.equals(StandardCharsets.UTF_8))
-            head = ("\uFEFF" + TextEncoding.stripMark(first)).getBytes(charset);
-        return TextEncoding.toUtf8(new SequenceInputStream(new ByteArrayInputStream(head), text));
     }
 
     /** Opens a file as it is. Closing the stream leaves stdin open. */

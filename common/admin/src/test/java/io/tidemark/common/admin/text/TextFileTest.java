@@ -24,14 +24,26 @@ class TextFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void eachEncodingIsReadWithAndWithoutItsMark(String encoding) throws Exception {
-        for (String saved : List.of(TEXT, "\uFEFF" + TEXT)) {
-            Path file = Files.writeString(folder.resolve("text"), saved, Charset.forName(encoding));
+    void eachEncodingIsReadWithItsMarkAndUtf8WithoutIt(String encoding) throws Exception {
+        for (byte[] saved : List.of(TEXT.getBytes(StandardCharsets.UTF_8),
+                ("\uFEFF" + TEXT).getBytes(Charset.forName(encoding)))) {
+            Path file = Files.write(folder.resolve("text"), saved);
             assertThat(TextFile.read(file, 100)).isEqualTo(TEXT);
             try (InputStream in = TextFile.open(file)) {
                 assertThat(in.readAllBytes()).asString(StandardCharsets.UTF_8).isEqualTo(TEXT);
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void wideTextWithoutAMarkIsRefusedWithTheCause(String encoding) throws Exception {
+        Path file = Files.writeString(folder.resolve("text"), "a=b\r\n", Charset.forName(encoding));
+        String cause = "text': it has zero bytes, as UTF-16 without a byte-order mark does";
+
+        assertThatThrownBy(() -> TextFile.read(file, 100)).hasMessageContaining(cause);
+        assertThatThrownBy(() -> PropertiesFile.read(file)).hasMessageContaining(cause);
+        assertThatThrownBy(() -> TextFile.open(file)).hasMessageContaining("without a byte-order mark");
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.tidemark.broker.search;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The condition that a field equals a text or a number. Where the path meets an array, any element may meet it. */
 final class JsonField {
-    /** Its default limits bound the nesting, and so the recursion here. */
-    private static final JsonFactory JSON = JsonFactory.builder()
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES).build();
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,100}(\\.\\d{1,100})?([eE][+-]?\\d{1,3})?");
 
     private final UnaryOperator<String> spelling;
@@ -35,7 +32,8 @@ final class JsonField {
     /** Returns whether a document meets the condition; throws if it is not JSON. */
     boolean isIn(ByteBuffer json) throws IOException {
         int start = json.arrayOffset() + json.position();
-        try (JsonParser parser = JSON.createParser(json.array(), start, json.remaining())) {
+        // The limits of the parser bound the nesting, and so the recursion here.
+        try (JsonParser parser = SharedJson.STREAMS.createParser(json.array(), start, json.remaining())) {
             return parser.nextToken() != null && matches(parser, 0);
         } catch (NumberFormatException e) {
             throw new IOException(e);

@@ -1,10 +1,10 @@
 package io.tidemark.broker.search;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.ByteString;
 import io.tidemark.common.text.ReadableText;
+import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.function.UnaryOperator;
@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class SoughtText {
     private static final Pattern HEX = Pattern.compile("\\p{XDigit}{2}(?: \\p{XDigit}{2})*+");
     private static final Pattern ESCAPE = Pattern.compile("\\\\u(\\p{XDigit}{4})");
-    private static final JsonFactory JSON = JsonFactory.builder()
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES).build();
 
     private final String text;
     private final UnaryOperator<String> spelling;
@@ -55,7 +53,7 @@ final class SoughtText {
 
     /** Returns the string that JSON shows as this text between its quotes; the text itself if there is none. */
     static String asJsonString(String text) {
-        try (JsonParser parser = JSON.createParser('"' + text + '"')) {
+        try (JsonParser parser = SharedJson.STREAMS.createParser('"' + text + '"')) {
             String value = parser.nextTextValue();
             return parser.nextToken() == null ? value : text;
         } catch (IOException notJson) {
@@ -82,7 +80,7 @@ final class SoughtText {
 
     /** Ignores the white space between tokens, and takes a string without its quotes too. */
     boolean equalsJson(String json) {
-        try (JsonParser found = JSON.createParser(json); JsonParser wanted = JSON.createParser(text)) {
+        try (JsonParser found = SharedJson.STREAMS.createParser(json); JsonParser wanted = SharedJson.STREAMS.createParser(text)) {
             if (found.nextToken() == JsonToken.VALUE_STRING && equalsString(spelling.apply(found.getText())))
                 return true;
             for (; wanted.nextToken() == found.currentToken(); found.nextToken()) {

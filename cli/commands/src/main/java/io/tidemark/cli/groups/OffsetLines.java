@@ -1,6 +1,5 @@
 package io.tidemark.cli.groups;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.tidemark.common.admin.CommandException;
@@ -10,6 +9,7 @@ import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.JsonLines.Inline;
 import io.tidemark.common.admin.text.PartitionJson;
 import io.tidemark.common.admin.text.TextFile;
+import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * skips other fields, and takes {@link OffsetsCsv CSV} too.
  */
 final class OffsetLines {
-    private static final JsonFactory FACTORY = JsonFactory.builder().build();
     private static final Pattern JSON_START = Pattern.compile("\\s*+[{\\[]");
 
     /** The bound on the offsets of one file. */
@@ -69,7 +68,7 @@ final class OffsetLines {
 
     private static Map<TopicPartition, Long> parseJson(Path file, String text) throws CommandException {
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        try (JsonParser json = FACTORY.createParser(text)) {
+        try (JsonParser json = SharedJson.STREAMS.createParser(text)) {
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
                 // Tools such as PowerShell's ConvertTo-Json put the objects into an array.
                 if (token != JsonToken.START_ARRAY && token != JsonToken.END_ARRAY)

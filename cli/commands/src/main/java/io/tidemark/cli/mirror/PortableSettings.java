@@ -1,7 +1,7 @@
 package io.tidemark.cli.mirror;
 
-import io.tidemark.cli.PemBlock;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.tls.Pem;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyStore;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.KafkaException;
@@ -69,7 +70,7 @@ final class PortableSettings {
         settings.keySet().removeIf(
                 each -> each.startsWith("ssl.keystore.") || each.equals(SslConfigs.SSL_KEY_PASSWORD_CONFIG));
         settings.put(SslConfigs.SSL_KEYSTORE_TYPE_CONFIG, DefaultSslEngineFactory.PEM_TYPE);
-        settings.put(SslConfigs.SSL_KEYSTORE_KEY_CONFIG, PemBlock.of("PRIVATE KEY", key.getEncoded()));
+        settings.put(SslConfigs.SSL_KEYSTORE_KEY_CONFIG, Pem.of(key));
         settings.put(SslConfigs.SSL_KEYSTORE_CERTIFICATE_CHAIN_CONFIG,
                 pem(List.of(store.getCertificateChain(keys.getFirst()))));
     }
@@ -87,10 +88,7 @@ final class PortableSettings {
         settings.put(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG, pem(authorities));
     }
 
-    private static String pem(List<Certificate> certificates) throws GeneralSecurityException {
-        StringBuilder text = new StringBuilder();
-        for (Certificate each : certificates)
-            text.append(PemBlock.of("CERTIFICATE", each.getEncoded()));
-        return text.toString();
+    private static String pem(List<Certificate> certificates) {
+        return certificates.stream().map(Pem::of).collect(Collectors.joining());
     }
 }

@@ -3,8 +3,9 @@
  * write. All code that reads an operator's file or standard input uses this package, so that a file gives the same
  * result everywhere. Owned by the thread that reads; blocks.
  *
- * <p>{@link io.tidemark.common.text.Printable} prepares such text for a message, and
- * {@link io.tidemark.common.text.ClientPattern} bounds a regular expression; both on any thread.
+ * <p>{@link io.tidemark.common.text.Printable} prepares such text for a message,
+ * {@link io.tidemark.common.text.ClientPattern} bounds a regular expression, and
+ * {@link io.tidemark.common.text.SharedJson} has the entries to Jackson; all on any thread.
  */
 @NullMarked
 package io.tidemark.common.text;

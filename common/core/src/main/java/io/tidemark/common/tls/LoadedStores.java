@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyException;
 import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.Certificate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -91,16 +93,28 @@ public final class LoadedStores implements SslEngineFactory {
         Optional<Password> key = settings.secret(SslConfigs.SSL_KEYSTORE_KEY_CONFIG);
         Optional<Password> chain = settings.secret(SslConfigs.SSL_KEYSTORE_CERTIFICATE_CHAIN_CONFIG);
         if (file.isEmpty() && key.isPresent() && chain.isPresent())
-            return PemKeyStore.parse(key.get().value(), chain.get().value(), settings.keyPassword());
+            return keyStore(key.get().value(), chain.get().value(), settings.keyPassword());
         if (file.isEmpty() || key.isPresent() || chain.isPresent())
             throw new KeyException("PEM needs either ssl.keystore.location, or both ssl.keystore.key and"
                     + " ssl.keystore.certificate.chain");
         try {
             String text = pemText(Path.of(file));
-            return PemKeyStore.parse(text, text, settings.keyPassword());
+            return keyStore(text, text, settings.keyPassword());
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw new KeyException("Failed to load " + file + ": " + IoReason.of(e), e);
         }
+    }
+
+    /** Returns a store with one entry, which the password of the key protects. */
+    private static KeyStore keyStore(String keyText, String chainText, char @Nullable [] password)
+            throws GeneralSecurityException, IOException {
+        Certificate[] chain = Pem.certificates(chainText).toArray(Certificate[]::new);
+        PrivateKey key = Pem.privateKey(keyText, chain[0].getPublicKey(), password);
+        KeyPairCheck.require(key, chain[0]);
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setKeyEntry("kafka", key, password, chain);
+        return store;
     }
 
     private static String pemText(Path location) throws IOException {

@@ -1,9 +1,9 @@
 package io.tidemark.deploy.log;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
  * @param name the field's name
  */
 public record KeyField(String name) {
-    private static final JsonFactory FACTORY = new JsonFactory();
 
     /**
      * Returns the field's value as text in UTF-8.
@@ -23,7 +22,7 @@ public record KeyField(String name) {
      * @throws CommandException if the line is not a JSON object, or lacks the field
      */
     public byte[] of(byte[] line, long lineNumber) throws CommandException {
-        try (JsonParser parser = FACTORY.createParser(line)) {
+        try (JsonParser parser = SharedJson.STREAMS.createParser(line)) {
             if (parser.nextToken() != JsonToken.START_OBJECT)
                 throw new CommandException("Line " + lineNumber + " is not a JSON object");
             while (parser.nextToken() == JsonToken.FIELD_NAME) {

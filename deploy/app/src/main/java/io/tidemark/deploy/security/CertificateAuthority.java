@@ -2,6 +2,7 @@ package io.tidemark.deploy.security;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.common.tls.Pem;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -95,7 +96,7 @@ record CertificateAuthority(KeyAndCertificate identity, Clock clock, Randomness 
     }
 
     private static KeyPair newKeys() throws GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance(Pem.KEY_ALGORITHM);
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(KeyAndCertificate.KEY_ALGORITHM);
         generator.initialize(new ECGenParameterSpec("secp256r1"));
         return generator.generateKeyPair();
     }

@@ -2,12 +2,15 @@ package io.tidemark.deploy.security;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.TextFile;
+import io.tidemark.common.tls.Pem;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 
 /** A private key with its certificate. Both are in one file, so that a replacement is always complete. */
 record KeyAndCertificate(PrivateKey key, X509Certificate certificate) {
+    static final String KEY_ALGORITHM = "EC";
     private static final int MAX_FILE_BYTES = 1 << 20;
 
     static KeyAndCertificate read(Path file) throws CommandException {
@@ -15,7 +18,15 @@ record KeyAndCertificate(PrivateKey key, X509Certificate certificate) {
     }
 
     static KeyAndCertificate parse(String pem, String file) throws CommandException {
-        return new KeyAndCertificate(Pem.privateKey(pem, file), Pem.certificate(pem, file));
+        try {
+            X509Certificate certificate = Pem.certificates(pem).getFirst();
+            PrivateKey key = Pem.privateKey(pem, certificate.getPublicKey(), null);
+            if (!key.getAlgorithm().equals(KEY_ALGORITHM))
+                throw new CommandException("The private key in " + file + " is not an EC key");
+            return new KeyAndCertificate(key, certificate);
+        } catch (GeneralSecurityException e) {
+            throw new CommandException("Failed to read " + file + ": " + e.getMessage(), e);
+        }
     }
 
     String toPem() {

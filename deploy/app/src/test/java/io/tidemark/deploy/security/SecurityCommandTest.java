@@ -6,6 +6,7 @@ import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.tls.Pem;
 import io.tidemark.controller.identity.InitialUsers;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -69,7 +70,7 @@ class SecurityCommandTest {
     }
 
     private X509Certificate certificate(String file) throws Exception {
-        return Pem.certificate(Files.readString(directory.resolve(file)), file);
+        return Pem.certificates(Files.readString(directory.resolve(file))).getFirst();
     }
 
     @Test

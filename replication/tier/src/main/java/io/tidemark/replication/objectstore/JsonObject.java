@@ -3,7 +3,8 @@ package io.tidemark.replication.objectstore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import io.tidemark.common.text.SharedJson;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,11 +26,10 @@ public final class JsonObject {
     /** The format that this release reads and writes. */
     public static final int FORMAT = 1;
 
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
-                    DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-            .build();
+    private static final ObjectReader READER = SharedJson.mapper().reader()
+            .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+                    DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
     private static final String CHECKSUM = ",\"crc32c\":\"%08x\"}";
     private static final int CHECKSUM_BYTES = CHECKSUM.formatted(0).length();
@@ -47,7 +47,7 @@ public final class JsonObject {
     private JsonObject() {}
 
     public static ByteBuffer encode(Object value) throws IOException {
-        byte[] json = JSON.writeValueAsBytes(value);
+        byte[] json = SharedJson.mapper().writeValueAsBytes(value);
         int covered = json.length - 1;
         return ByteBuffer.allocate(covered + CHECKSUM_BYTES).put(json, 0, covered)
                 .put(checksumField(json, covered))
@@ -80,14 +80,14 @@ public final class JsonObject {
         byte[] bytes = new byte[content.remaining()];
         content.get(bytes);
         try {
-            Header header = JSON.readValue(bytes, Header.class);
+            Header header = READER.readValue(bytes, Header.class);
             if (header != null && header.crc32c != null && !endsWithChecksum(bytes))
                 throw new DamagedObjectException(
                         "the object " + name + " is damaged: its checksum does not match");
             if (header == null || header.format != FORMAT)
                 throw new DamagedObjectException(
                         "the object " + name + " has a format that this release lacks");
-            return JSON.readValue(bytes, type);
+            return READER.readValue(bytes, type);
         } catch (JacksonException | CharConversionException e) {
             throw damaged(name, e);
         }

@@ -1,12 +1,12 @@
 package io.tidemark.broker.console.records;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
+import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.io.StringWriter;
 
@@ -16,8 +16,6 @@ final class JsonLayout {
     /** Indenting can make a text twenty times as long. */
     static final int MAX_INDENTED_CHARS = 1 << 20;
 
-    private static final JsonFactory JSON = JsonFactory.builder()
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES).build();
     private static final DefaultIndenter LINES = new DefaultIndenter("  ", "\n");
     private static final DefaultPrettyPrinter LAYOUT = new DefaultPrettyPrinter(
             Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER)
@@ -28,7 +26,7 @@ final class JsonLayout {
 
     /** Returns whether a text is JSON as far as it is shown. Beyond that it may have been cut. */
     static boolean isJson(String text, int shownChars) {
-        try (JsonParser in = JSON.createParser(text)) {
+        try (JsonParser in = SharedJson.STREAMS.createParser(text)) {
             if (in.nextToken() == null || !in.currentToken().isStructStart())
                 return false;
             while (!in.getParsingContext().inRoot()) {
@@ -52,8 +50,8 @@ final class JsonLayout {
         if (text.strip().contains("\n") || !isJson(text, text.length()))
             return text;
         StringWriter result = new StringWriter();
-        try (JsonParser in = JSON.createParser(text);
-                JsonGenerator out = JSON.createGenerator(result).setPrettyPrinter(LAYOUT.createInstance())) {
+        try (JsonParser in = SharedJson.STREAMS.createParser(text);
+                JsonGenerator out = SharedJson.STREAMS.createGenerator(result).setPrettyPrinter(LAYOUT.createInstance())) {
             while (in.nextToken() != null) {
                 if (in.getParsingContext().getNestingDepth() > MAX_INDENTS
                         || result.getBuffer().length() > MAX_INDENTED_CHARS)

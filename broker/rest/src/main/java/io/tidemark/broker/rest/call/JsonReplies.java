@@ -1,10 +1,10 @@
 package io.tidemark.broker.rest.call;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.http.RequestHead;
+import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 public final class JsonReplies {
     public static final String JSON = "application/json";
     public static final int OK = 200;
-    static final JsonFactory FACTORY = new JsonFactory();
     private static final String V2_JSON = "application/vnd.kafka.v2+json";
     private static final String CONTENT_TYPE = "Content-Type";
 
@@ -74,7 +73,7 @@ public final class JsonReplies {
     /** Returns a content, which ends with a line break. */
     public static ByteBuffer bytes(JsonContent content) {
         ByteArrayBuilder out = new ByteArrayBuilder();
-        try (JsonGenerator json = FACTORY.createGenerator(out)) {
+        try (JsonGenerator json = SharedJson.STREAMS.createGenerator(out)) {
             json.setRootValueSeparator(null);
             content.writeTo(json);
             json.writeRaw('\n');

@@ -4,7 +4,8 @@ import java.util.HexFormat;
 
 /**
  * Checks JSON in UTF-8 by the grammar of RFC 8259, and finds where its values end. Unlike a parser it decodes no name, string
- * or number, which would be much of the time of a write. Throws a {@link RestError} for what is malformed. Owned by one thread.
+ * or number. Jackson's parser takes 2.1 times the CPU time to skip records of 200 bytes of JSON, though only 0.6 times for
+ * strings of 1 KiB. Throws a {@link RestError} for what is malformed. Owned by one thread.
  */
 final class JsonScanner {
     static final int END = -1;

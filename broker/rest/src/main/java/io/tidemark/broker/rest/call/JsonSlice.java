@@ -1,6 +1,7 @@
 package io.tidemark.broker.rest.call;
 
 import com.fasterxml.jackson.core.JsonParser;
+import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -27,7 +28,7 @@ public record JsonSlice(byte[] body, int start, int end, boolean hasEscapes) {
             throw RestError.invalid("a string is expected.");
         if (!hasEscapes)
             return ByteBuffer.wrap(body, start + 1, end - start - 2);
-        try (JsonParser parser = JsonReplies.FACTORY.createParser(body, start, end - start)) {
+        try (JsonParser parser = SharedJson.STREAMS.createParser(body, start, end - start)) {
             parser.nextToken();
             return StandardCharsets.UTF_8.newEncoder().encode(
                     CharBuffer.wrap(parser.getTextCharacters(), parser.getTextOffset(),

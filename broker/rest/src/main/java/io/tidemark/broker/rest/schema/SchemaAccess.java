@@ -3,7 +3,6 @@ package io.tidemark.broker.rest.schema;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.registry.state.RegistryException;
 import io.tidemark.broker.registry.state.RegistryImage;
@@ -15,6 +14,7 @@ import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.rest.client.RecentResults;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.status.Delegation;
+import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
@@ -36,7 +36,6 @@ public final class SchemaAccess {
     private static final int MAX_LOOKUPS = 128;
     private static final int MAX_CACHED_CHARS = 2 << 20;
     private static final int ENTRY_CHARS = 500;
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private record QueryOfUser(Delegation user, SchemaQuery query) {}
 
@@ -86,7 +85,7 @@ public final class SchemaAccess {
 
     private static JsonNode body(HttpReply reply) {
         try {
-            JsonNode body = MAPPER.readTree(Utils.toArray(reply.body()));
+            JsonNode body = SharedJson.mapper().readTree(Utils.toArray(reply.body()));
             if (reply.status() == JsonReplies.OK)
                 return body;
             String message = "The schema registry answers: " + body.path("message").asText();

@@ -1,10 +1,10 @@
 package io.tidemark.cli.kafka.election;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.TextFile;
+import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -14,14 +14,13 @@ import org.apache.kafka.common.TopicPartition;
 /** Reads a JSON file of partitions: {@code {"partitions": [{"topic": "orders", "partition": 1}]}}. */
 final class PartitionsFile {
     private static final String FORM = "{\"partitions\": [{\"topic\": \"orders\", \"partition\": 1}]}";
-    private static final JsonFactory FACTORY = JsonFactory.builder().build();
     private static final int MAX_BYTES = 64 << 20;
 
     private PartitionsFile() {}
 
     static Set<TopicPartition> read(Path file) throws CommandException {
         Set<TopicPartition> partitions = new HashSet<>();
-        try (JsonParser json = FACTORY.createParser(TextFile.read(file, MAX_BYTES))) {
+        try (JsonParser json = SharedJson.STREAMS.createParser(TextFile.read(file, MAX_BYTES))) {
             expect(json.nextToken() == JsonToken.START_OBJECT);
             while (json.nextToken() != JsonToken.END_OBJECT) {
                 boolean isList = "partitions".equals(json.currentName());

@@ -1,6 +1,5 @@
 package io.tidemark.cli.kafka.reassign;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.tidemark.cli.ConsoleCommand;
@@ -12,6 +11,7 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.plan.PlanFile;
 import io.tidemark.common.admin.text.TextFile;
+import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -133,7 +133,7 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
     /** Reads at least one topic from a file such as {@code {"version":1,"topics":[{"topic":"orders"}]}}. */
     private static Set<String> readTopics(Path file) throws CommandException {
         Set<String> topics = new TreeSet<>();
-        try (JsonParser json = new JsonFactory().createParser(TextFile.read(file, MAX_TOPICS_FILE_BYTES))) {
+        try (JsonParser json = SharedJson.STREAMS.createParser(TextFile.read(file, MAX_TOPICS_FILE_BYTES))) {
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
                 if (token == JsonToken.VALUE_STRING && "topic".equals(json.currentName()))
                     topics.add(json.getText());

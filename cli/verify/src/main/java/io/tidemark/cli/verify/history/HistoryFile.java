@@ -1,12 +1,12 @@
 package io.tidemark.cli.verify.history;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.TextFile;
+import io.tidemark.common.text.SharedJson;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,8 +24,6 @@ final class HistoryFile implements AutoCloseable {
     /** How many operations of a process may run at the same time. */
     static final int MAX_RUNNING = 1_000_000;
 
-    private static final JsonFactory FACTORY = new JsonFactory();
-
     private final Path path;
     private final String name;
     private final JsonParser json;
@@ -41,7 +39,7 @@ final class HistoryFile implements AutoCloseable {
     HistoryFile(Path path) throws IOException {
         this.path = path;
         this.name = String.valueOf(path.getFileName());
-        this.json = FACTORY.createParser(TextFile.open(path));
+        this.json = SharedJson.STREAMS.createParser(TextFile.open(path));
     }
 
     /**

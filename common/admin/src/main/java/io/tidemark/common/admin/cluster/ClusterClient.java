@@ -98,7 +98,7 @@ public final class ClusterClient implements AutoCloseable {
             first.ifPresent(each -> forAdmin.replace(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
                     Utils.formatAddress(each.host(), each.port())));
             RequestedRight requested = new RequestedRight();
-            Admin admin = new NotingAdmin(forAdmin, requested);
+            Admin admin = requested.noting(Admin.create(forAdmin));
             if (forAdmin.containsKey(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG))
                 first.ifPresent(each -> ResponsiveServer.connect(admin, each));
             return new ClusterClient(settings, servers, new SocketTransport(), admin, requested);

@@ -1,18 +1,30 @@
 package io.tidemark.common.admin.cluster;
 
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.access.ApiOperations;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicCollection.TopicNameCollection;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.DelegationTokenAuthorizationException;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +55,75 @@ final class RequestedRight {
     void note(AclOperation needed, Supplier<? extends Collection<String>> resources) {
         operation = needed;
         names = resources;
+    }
+
+    /** Returns an admin client that notes the right that each request needs, before it sends the request. */
+    Admin noting(Admin admin) {
+        return (Admin) Proxy.newProxyInstance(Admin.class.getClassLoader(), new Class<?>[] {Admin.class},
+                (_, method, arguments) -> {
+                    ApiKeys request = request(method.getName());
+                    if (request != null)
+                        note(ApiOperations.of(request), () -> resources(arguments[0]).toList());
+                    try {
+                        return method.invoke(admin, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw Objects.requireNonNull(e.getCause());
+                    }
+                });
+    }
+
+    /** Returns the request that a method of {@link Admin} sends; null for those that only describe the cluster. */
+    private static @Nullable ApiKeys request(String method) {
+        return switch (method) {
+            case "createTopics" -> ApiKeys.CREATE_TOPICS;
+            case "deleteTopics" -> ApiKeys.DELETE_TOPICS;
+            case "describeTopics" -> ApiKeys.DESCRIBE_TOPIC_PARTITIONS;
+            case "createPartitions" -> ApiKeys.CREATE_PARTITIONS;
+            case "deleteRecords" -> ApiKeys.DELETE_RECORDS;
+            case "listOffsets" -> ApiKeys.LIST_OFFSETS;
+            case "describeConfigs" -> ApiKeys.DESCRIBE_CONFIGS;
+            case "incrementalAlterConfigs" -> ApiKeys.INCREMENTAL_ALTER_CONFIGS;
+            case "listConfigResources" -> ApiKeys.LIST_CONFIG_RESOURCES;
+            case "describeClientQuotas" -> ApiKeys.DESCRIBE_CLIENT_QUOTAS;
+            case "alterClientQuotas" -> ApiKeys.ALTER_CLIENT_QUOTAS;
+            case "alterUserScramCredentials" -> ApiKeys.ALTER_USER_SCRAM_CREDENTIALS;
+            case "createAcls" -> ApiKeys.CREATE_ACLS;
+            case "deleteAcls" -> ApiKeys.DELETE_ACLS;
+            case "electLeaders" -> ApiKeys.ELECT_LEADERS;
+            case "alterPartitionReassignments" -> ApiKeys.ALTER_PARTITION_REASSIGNMENTS;
+            case "addRaftVoter" -> ApiKeys.ADD_RAFT_VOTER;
+            case "removeRaftVoter" -> ApiKeys.REMOVE_RAFT_VOTER;
+            case "updateFeatures" -> ApiKeys.UPDATE_FEATURES;
+            case "unregisterBroker" -> ApiKeys.UNREGISTER_BROKER;
+            case "unregisterController" -> ApiKeys.UNREGISTER_CONTROLLER;
+            case "describeConsumerGroups" -> ApiKeys.CONSUMER_GROUP_DESCRIBE;
+            case "listConsumerGroupOffsets" -> ApiKeys.OFFSET_FETCH;
+            case "alterConsumerGroupOffsets" -> ApiKeys.OFFSET_COMMIT;
+            case "removeMembersFromConsumerGroup" -> ApiKeys.LEAVE_GROUP;
+            case "deleteConsumerGroups" -> ApiKeys.DELETE_GROUPS;
+            case "deleteConsumerGroupOffsets" -> ApiKeys.OFFSET_DELETE;
+            case "describeClassicGroups" -> ApiKeys.DESCRIBE_GROUPS;
+            case "describeShareGroups" -> ApiKeys.SHARE_GROUP_DESCRIBE;
+            case "describeStreamsGroups" -> ApiKeys.STREAMS_GROUP_DESCRIBE;
+            case "listShareGroupOffsets" -> ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS;
+            case "alterShareGroupOffsets" -> ApiKeys.ALTER_SHARE_GROUP_OFFSETS;
+            case "deleteShareGroupOffsets" -> ApiKeys.DELETE_SHARE_GROUP_OFFSETS;
+            default -> null;
+        };
+    }
+
+    /** Returns the names of the topics, groups or brokers in the first argument of such a method. */
+    private static Stream<String> resources(@Nullable Object argument) {
+        return switch (argument) {
+            case String name -> Stream.of(name);
+            case NewTopic topic -> Stream.of(topic.name());
+            case TopicPartition partition -> Stream.of(partition.topic());
+            case ConfigResource resource -> Stream.of(resource.name());
+            case TopicNameCollection topics -> topics.topicNames().stream();
+            case Map<?, ?> byResource -> resources(byResource.keySet());
+            case Collection<?> several -> several.stream().flatMap(RequestedRight::resources);
+            case null, default -> Stream.empty();
+        };
     }
 
     /** Notes what a new producer or consumer does. */

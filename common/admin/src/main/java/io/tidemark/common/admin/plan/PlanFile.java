@@ -1,6 +1,5 @@
 package io.tidemark.common.admin.plan;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -9,6 +8,7 @@ import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.JsonLines.Inline;
 import io.tidemark.common.admin.text.PartitionJson;
 import io.tidemark.common.admin.text.TextFile;
+import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -31,7 +31,6 @@ public final class PlanFile {
     /** The largest file that is read. A partition takes about 100 bytes. */
     private static final int MAX_BYTES = 256 << 20;
 
-    private static final JsonFactory FACTORY = JsonFactory.builder().build();
     private static final int VERSION = 1;
 
     private PlanFile() {}
@@ -87,7 +86,7 @@ public final class PlanFile {
     /** Parses a file's text to the new replicas of each partition, in the file's order. */
     static Map<TopicPartition, List<Integer>> parse(String text) throws IOException, CommandException {
         Map<TopicPartition, List<Integer>> replicas = new LinkedHashMap<>();
-        try (JsonParser json = FACTORY.createParser(text)) {
+        try (JsonParser json = SharedJson.STREAMS.createParser(text)) {
             require(json.nextToken() == JsonToken.START_OBJECT, "it is not a JSON object");
             while (json.nextToken() != JsonToken.END_OBJECT) {
                 String field = json.currentName();

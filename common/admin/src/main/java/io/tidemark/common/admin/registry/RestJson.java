@@ -6,10 +6,11 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.common.admin.text.RawJson;
+import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads and prints the JSON of the REST API as trees, with exact numbers. */
 public final class RestJson {
 
-    private static final JsonMapper MAPPER = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
-                    DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).build();
+    private static final ObjectReader READER = SharedJson.mapper().reader()
+            .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+                    DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     /** A text that is nested more deeply than this allows is not indented, which would multiply its size. */
     private static final int MAX_INDENTS_PER_CHAR = 3;
@@ -28,17 +28,17 @@ public final class RestJson {
     private RestJson() {}
 
     public static ObjectNode object() {
-        return MAPPER.createObjectNode();
+        return SharedJson.mapper().createObjectNode();
     }
 
     public static JsonNode parse(byte[] json) throws IOException {
-        return MAPPER.readTree(json);
+        return READER.readTree(json);
     }
 
     /** Returns an object with sorted keys and without null fields, so that equal ones have equal texts; else null. */
     static @Nullable RawJson sorted(JsonNode json) {
         try {
-            return json.isObject() ? new RawJson(MAPPER.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+            return json.isObject() ? new RawJson(SharedJson.mapper().writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
                     .without(JsonNodeFeature.WRITE_NULL_PROPERTIES).writeValueAsString(json)) : null;
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
@@ -50,8 +50,8 @@ public final class RestJson {
         Separators separators = Separators.createDefaultInstance()
                 .withObjectFieldValueSpacing(Separators.Spacing.AFTER);
         try {
-            JsonNode tree = MAPPER.readTree(text);
-            return indents(tree, 0) > (long) MAX_INDENTS_PER_CHAR * text.length() ? text : MAPPER
+            JsonNode tree = READER.readTree(text);
+            return indents(tree, 0) > (long) MAX_INDENTS_PER_CHAR * text.length() ? text : SharedJson.mapper()
                     .writer(new DefaultPrettyPrinter(separators).withArrayIndenter(new DefaultIndenter()))
                     .writeValueAsString(tree);
         } catch (JsonProcessingException notJson) {

@@ -1,11 +1,10 @@
 package io.tidemark.common.admin.text;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.io.CharacterEscapes;
 import com.fasterxml.jackson.core.io.SerializedString;
+import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -92,8 +91,7 @@ public final class JsonLines {
         }
     }
 
-    private static final JsonFactory FACTORY = new JsonFactoryBuilder()
-            .characterEscapes(new UnsafeCharacterEscapes()).build();
+    private static final CharacterEscapes ESCAPES = new UnsafeCharacterEscapes();
     private static final ClassValue<List<Component>> COMPONENTS = new ClassValue<>() {
         @Override
         protected List<Component> computeValue(Class<?> type) {
@@ -107,7 +105,8 @@ public final class JsonLines {
     public JsonLines(Writer out) {
         this.out = out;
         try {
-            this.generator = FACTORY.createGenerator(out).disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
+            this.generator = SharedJson.STREAMS.createGenerator(out).setCharacterEscapes(ESCAPES)
+                    .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
                     .disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM).setRootValueSeparator(null);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

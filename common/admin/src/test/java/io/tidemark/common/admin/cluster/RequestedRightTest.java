@@ -1,15 +1,25 @@
 package io.tidemark.common.admin.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicCollection;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests the sentences for users who lack a right. */
@@ -37,6 +47,42 @@ class RequestedRightTest {
         requested.note(AclOperation.DESCRIBE, () -> List.of());
         assertThat(requested.missing(new ClusterAuthorizationException("Cluster authorization failed."), ANN))
                 .isEqualTo("User:ann may not Describe the cluster");
+    }
+
+    @Test
+    void anAdminClientNotesEachRequestWithItsResources() {
+        Admin admin = requested.noting(admin(() -> null));
+        TopicAuthorizationException ofTopic = new TopicAuthorizationException("Topic authorization failed.");
+
+        admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1)));
+        assertThat(requested.missing(ofTopic, ANN)).isEqualTo("User:ann may not Create topic orders");
+        admin.deleteTopics(TopicCollection.ofTopicNames(List.of("bills")));
+        assertThat(requested.missing(ofTopic, ANN)).isEqualTo("User:ann may not Delete topic bills");
+        admin.listOffsets(Map.of(new TopicPartition("a", 0), OffsetSpec.latest(), new TopicPartition("a", 1),
+                OffsetSpec.latest()));
+        assertThat(requested.missing(ofTopic, ANN)).isEqualTo("User:ann may not Describe topic a");
+        admin.describeConfigs(List.of(new ConfigResource(ConfigResource.Type.TOPIC, "b")));
+        assertThat(requested.missing(ofTopic, ANN)).isEqualTo("User:ann may not DescribeConfigs topic b");
+        admin.alterConsumerGroupOffsets("billing", Map.of());
+        assertThat(requested.missing(new GroupAuthorizationException("Group authorization failed."), ANN))
+                .isEqualTo("User:ann may not Read group billing");
+        admin.unregisterController(3);
+        assertThat(requested.missing(new ClusterAuthorizationException("Cluster authorization failed."), ANN))
+                .isEqualTo("User:ann may not Alter the cluster");
+    }
+
+    @Test
+    void theAdminClientsOwnExceptionsAreNotWrapped() {
+        Admin closed = requested.noting(admin(() -> {
+            throw new IllegalStateException("closed");
+        }));
+
+        assertThatThrownBy(closed::listTopics).isInstanceOf(IllegalStateException.class);
+    }
+
+    private static Admin admin(Supplier<@Nullable Object> result) {
+        return (Admin) Proxy.newProxyInstance(Admin.class.getClassLoader(), new Class<?>[] {Admin.class},
+                (_, _, _) -> result.get());
     }
 
     @Test

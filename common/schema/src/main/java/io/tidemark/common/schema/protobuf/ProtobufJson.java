@@ -5,8 +5,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NumericNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -18,6 +17,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.util.JsonFormat;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.SchemaLimits;
+import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.Writer;
@@ -41,10 +41,9 @@ final class ProtobufJson {
     private static final int MAX_HEAP_PER_CHAR = 200;
     private static final Set<String> FLOAT_WRAPPERS = Set.of("google.protobuf.FloatValue",
             "google.protobuf.DoubleValue");
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).build();
+    private static final ObjectReader READER = SharedJson.mapper().reader()
+            .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
     private final JsonFormat.Printer printer;
     private final JsonFormat.Parser parser;
@@ -79,7 +78,7 @@ final class ProtobufJson {
             in.setRecursionLimit(SchemaLimits.MAX_DEPTH);
             Writer text = limited(maxChars);
             printer.appendTo(DynamicMessage.parseFrom(type, in), text);
-            JsonNode tree = JSON.readTree(text.toString());
+            JsonNode tree = READER.readTree(text.toString());
             return mapDecimals(type, tree, ProtobufJson::decimalText).toString();
         } catch (IOException | RuntimeException e) {
             throw new InvalidPayloadException(
@@ -101,7 +100,7 @@ final class ProtobufJson {
 
     ByteString parse(Descriptor type, String json) {
         try {
-            JsonNode tree = JSON.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            JsonNode tree = READER.with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                     .with(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).readTree(json);
             checkNonFinite(type, tree);
             DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
@@ -188,7 +187,7 @@ final class ProtobufJson {
         if (!(text.isTextual() || text.isNumber()) || text.asText().length() > MAX_DECIMAL_CHARS)
             return text;
         BigDecimal number = new BigDecimal(text.asText());
-        return JSON.createObjectNode().put("value", number.unscaledValue().toByteArray())
+        return SharedJson.mapper().createObjectNode().put("value", number.unscaledValue().toByteArray())
                 .put("precision", number.precision()).put("scale", number.scale());
     }
 }

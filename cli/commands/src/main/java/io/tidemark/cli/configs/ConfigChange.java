@@ -14,9 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
-import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.common.config.ConfigResource;
@@ -123,13 +120,12 @@ public final class ConfigChange {
      * @param validateOnly whether the cluster only checks it
      */
     public void apply(ClusterClient clusterClient, boolean validateOnly) throws CommandException {
-        List<AlterConfigOp> operations = new ArrayList<>();
-        values.forEach((name, value) -> operations
-                .add(new AlterConfigOp(new ConfigEntry(name, value.orElse("")), value.isPresent() ? OpType.SET
-                        : OpType.DELETE)));
+        Map<String, String> set = new TreeMap<>();
+        List<String> deleted = new ArrayList<>();
+        values.forEach((name, value) -> value.ifPresentOrElse(text -> set.put(name, text),
+                () -> deleted.add(name)));
         try {
-            clusterClient.await(clusterClient.admin().incrementalAlterConfigs(Map.of(resource, operations),
-                    new AlterConfigsOptions().validateOnly(validateOnly)).all());
+            clusterClient.alterConfigs(resource, set, deleted, validateOnly);
         } catch (CommandException e) {
             throw withoutSecrets(e);
         }

@@ -8,6 +8,7 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.Position;
 import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.groups.GroupOffsets;
 import io.tidemark.common.admin.groups.StoredOffsets;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.config.key.NearestName;
@@ -190,14 +191,7 @@ final class ResetGroupCommand extends ConnectingCommand implements OptionHints {
         Map<TopicPartition, Long> apply(LogOffsets log, List<TopicPartition> partitions,
                 Map<TopicPartition, OffsetAndMetadata> committed, Consumer<String> notices)
                 throws CommandException {
-            Map<TopicPartition, Long> wanted = new HashMap<>();
-            for (TopicPartition each : partitions) {
-                OffsetAndMetadata from = committed.get(each);
-                if (from == null)
-                    throw new CommandException(
-                            "The group has no offset in " + each + " that could be shifted; --to sets one");
-                wanted.put(each, from.offset() + Math.min(by, Long.MAX_VALUE - from.offset()));
-            }
+            Map<TopicPartition, Long> wanted = GroupOffsets.shifted(partitions, committed, by, "--to sets one");
             Map<TopicPartition, Long> reached = log.nearest(wanted);
             Map<TopicPartition, Move> moves = new LinkedHashMap<>();
             partitions.stream()

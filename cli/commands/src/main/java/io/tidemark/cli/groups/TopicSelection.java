@@ -2,13 +2,14 @@ package io.tidemark.cli.groups;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.TopicPartitions;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.acl.AclOperation;
 
 /**
  * A value of {@code --topic}: a topic's name, alone or with partitions as in {@code orders:0,2}.
@@ -34,14 +35,8 @@ public record TopicSelection(String topic, List<Integer> partitions) {
         Set<TopicPartition> partitions = new LinkedHashSet<>();
         for (String text : topics) {
             TopicSelection selection = parse(text);
-            List<Integer> existing = clusterClient.topic(selection.topic()).partitions().stream()
-                    .map(TopicPartitionInfo::partition).toList();
-            for (int partition : selection.partitions().isEmpty() ? existing : selection.partitions()) {
-                if (!existing.contains(partition))
-                    throw new CommandException("'" + selection.topic() + "' has no partition " + partition
-                            + "; its last one is " + (existing.size() - 1));
-                partitions.add(new TopicPartition(selection.topic(), partition));
-            }
+            partitions.addAll(TopicPartitions.read(clusterClient, selection.topic(), selection.partitions(),
+                    AclOperation.DESCRIBE));
         }
         return partitions;
     }

@@ -42,7 +42,7 @@ final class ReverseMirrorCommand extends MirrorChangeCommand {
         MirrorChanged wanted;
         try (ClusterClient other = source.connect()) {
             forward = MirrorClient.of(other).describe(name, "").requireAllVisible();
-            wanted = options.applyTo(opposite(forward, clusterId(other)));
+            wanted = options.applyTo(opposite(forward, other.clusterId()));
         }
         requireFormerSource(forward);
         Optional<MirrorView> own = mirrors.list("").stream().filter(each -> each.name().equals(name)
@@ -66,15 +66,11 @@ final class ReverseMirrorCommand extends MirrorChangeCommand {
     }
 
     private void requireFormerSource(MirrorView forward) throws CommandException {
-        if (!forward.definition().getSourceClusterId().equals(clusterId(cluster())))
+        if (!forward.definition().getSourceClusterId().equals(cluster().clusterId()))
             throw new CommandException(
                     "Mirror '%s' at --from has copied cluster %s, but this is %s; name its former source with --bootstrap-server"
                             .formatted(name, forward.definition().getSourceClusterId(),
-                                    clusterId(cluster())));
-    }
-
-    private static String clusterId(ClusterClient cluster) throws CommandException {
-        return cluster.await(cluster.admin().describeCluster().clusterId());
+                                    cluster().clusterId()));
     }
 
     /**

@@ -10,8 +10,6 @@ import io.tidemark.common.status.RecoveryPart;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -59,9 +57,7 @@ final class ConfirmRecoveryCommand extends ConnectingCommand {
         if (!isSure)
             throw new CommandException("Nothing was confirmed: " + EFFECT
                     + ", and delete records permanently; check those configs, and add --yes");
-        AlterConfigOp deletion = new AlterConfigOp(new ConfigEntry(QuorumRecovery.UNCONFIRMED_CONFIG, ""),
-                AlterConfigOp.OpType.DELETE);
-        client.await(client.admin().incrementalAlterConfigs(Map.of(ALL_BROKERS, List.of(deletion))).all());
+        client.alterConfigs(ALL_BROKERS, Map.of(), List.of(QuorumRecovery.UNCONFIRMED_CONFIG), false);
         out().println("Confirmed the recovery: " + EFFECT);
     }
 }

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import org.apache.kafka.clients.admin.AlterClientQuotasOptions;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
@@ -36,9 +35,7 @@ record QuotaChange(ClientQuotaEntity entity, SortedMap<String, @Nullable Double>
         values.forEach((key, value) -> operations.add(new ClientQuotaAlteration.Op(key, value)));
         try (ClusterClient cluster = options.connectForChange()) {
             before = QuotaEntities.of(cluster, entity);
-            cluster.await(cluster.admin().alterClientQuotas(
-                    List.of(new ClientQuotaAlteration(entity, operations)),
-                    new AlterClientQuotasOptions().validateOnly(isDryRun)).all());
+            QuotaEntities.alter(cluster, entity, operations, isDryRun);
         }
         out.println((isDryRun ? "This would change " : "Changed ")
                 + ConsoleText.sanitize(QuotaEntities.describe(entity)) + ":");

@@ -70,9 +70,8 @@ public final class QuotaPages {
 
     private static PageResult change(Visit visit, @Nullable Double value) throws CommandException {
         String key = visit.require("key");
-        visit.cluster().await(visit.cluster().admin().alterClientQuotas(List.of(
-                new ClientQuotaAlteration(entity(visit), List.of(new ClientQuotaAlteration.Op(key, value)))))
-                .all());
+        QuotaEntities.alter(visit.cluster(), entity(visit), List.of(new ClientQuotaAlteration.Op(key, value)),
+                false);
         return new SeeOther(Href.to("quotas"), (value == null ? "Removed " : "Set ") + key);
     }
 

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
@@ -78,12 +77,11 @@ public final class TopicConfigPages {
         if (form.mayDeleteRecords())
             visit.requireConfirmation(form.topic());
         String key = form.entry().name();
-        AlterConfigOp change = visit.flag("inherit")
-                ? new AlterConfigOp(new ConfigEntry(key, ""), AlterConfigOp.OpType.DELETE)
-                : new AlterConfigOp(new ConfigEntry(key, visit.require("value").strip()),
-                        AlterConfigOp.OpType.SET);
-        visit.cluster().await(visit.cluster().admin()
-                .incrementalAlterConfigs(Map.of(resource(visit), List.of(change))).all());
+        if (visit.flag("inherit"))
+            visit.cluster().alterConfigs(resource(visit), Map.of(), List.of(key), false);
+        else
+            visit.cluster().alterConfigs(resource(visit), Map.of(key, visit.require("value").strip()),
+                    List.of(), false);
         return new SeeOther(Href.to("topic-configs").with("name", form.topic()), "Changed " + key);
     }
 

@@ -1,6 +1,9 @@
 package io.tidemark.cli.kafka.configs;
 
+import io.tidemark.cli.kafka.configs.EntityOptions.SelectedEntity;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.QuotaEntities;
+import io.tidemark.common.admin.access.QuotaValue;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
@@ -59,18 +62,9 @@ record ClientQuotas(ClusterClient clusterClient) {
         entities.forEach(each -> names.put(each.type().quotaType(), each.isDefault() ? null : each.name()));
         List<ClientQuotaAlteration.Op> operations = new ArrayList<>();
         for (Map.Entry<String, String> each : changes.set().entrySet())
-            operations
-                    .add(new ClientQuotaAlteration.Op(each.getKey(), number(each.getKey(), each.getValue())));
+            operations.add(new ClientQuotaAlteration.Op(each.getKey(),
+                    QuotaValue.parseNumber(each.getKey(), each.getValue())));
         changes.deleted().forEach(key -> operations.add(new ClientQuotaAlteration.Op(key, null)));
-        clusterClient.await(clusterClient.admin().alterClientQuotas(
-                List.of(new ClientQuotaAlteration(new ClientQuotaEntity(names), operations))).all());
-    }
-
-    private static double number(String key, String value) throws CommandException {
-        try {
-            return Double.parseDouble(value);
-        } catch (NumberFormatException e) {
-            throw new CommandException("The quota " + key + " needs a number, not '" + value + "'", e);
-        }
+        QuotaEntities.alter(clusterClient, new ClientQuotaEntity(names), operations, false);
     }
 }

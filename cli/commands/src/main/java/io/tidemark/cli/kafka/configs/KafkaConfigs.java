@@ -5,7 +5,9 @@ import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.ControllerOption;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
+import io.tidemark.cli.kafka.configs.EntityOptions.SelectedEntity;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.UserCredentials;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.PropertiesFile;
 import java.io.PrintWriter;
@@ -106,7 +108,7 @@ public final class KafkaConfigs extends ConnectingCommand implements OptionHints
         }
         new ClientQuotas(clusterClient).describe(entities, out);
         if (first.type() == EntityType.USERS && entities.size() == 1 && !first.isDefault())
-            new ScramCredentials(clusterClient).describe(first.name(), out);
+            new ScramCredentials(new UserCredentials(clusterClient)).describe(first.name(), out);
     }
 
     private static void alter(ClusterClient clusterClient, List<SelectedEntity> entities,
@@ -129,7 +131,7 @@ public final class KafkaConfigs extends ConnectingCommand implements OptionHints
             throw new CommandException(
                     "Only a single user has SCRAM credentials; select one with --user NAME");
         else
-            new ScramCredentials(clusterClient).alter(name, changes);
+            new ScramCredentials(new UserCredentials(clusterClient)).alter(name, changes);
     }
 
     private static String confirmation(SelectedEntity entity) {

@@ -1,12 +1,12 @@
 package io.tidemark.cli.kafka.configs;
 
 import io.tidemark.cli.configs.ConfigChange;
+import io.tidemark.cli.kafka.configs.EntityOptions.SelectedEntity;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.MissingTopic;
 import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
@@ -114,12 +113,7 @@ record KafkaResourceConfigs(ClusterClient clusterClient, EntityType type, Config
         // Controllers list only themselves, but change the settings of brokers too.
         if (type != EntityType.BROKERS || !clusterClient.usesControllers())
             requireExisting(name);
-        List<AlterConfigOp> operations = new ArrayList<>();
-        changes.set().forEach((key, value) -> operations
-                .add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
-        changes.deleted().forEach(key -> operations
-                .add(new AlterConfigOp(new ConfigEntry(key, ""), AlterConfigOp.OpType.DELETE)));
-        clusterClient.await(clusterClient.admin()
-                .incrementalAlterConfigs(Map.of(new ConfigResource(resourceType, name), operations)).all());
+        clusterClient.alterConfigs(new ConfigResource(resourceType, name), changes.set(), changes.deleted(),
+                false);
     }
 }

@@ -1,7 +1,7 @@
 package io.tidemark.cli.kafka.configs;
 
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.access.UserCredentials;
 import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -17,11 +17,10 @@ import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
-import org.apache.kafka.common.errors.ResourceNotFoundException;
 import org.jspecify.annotations.Nullable;
 
 /** The SCRAM credentials of users; the cluster stores salted hashes, and never returns a password. */
-record ScramCredentials(ClusterClient clusterClient) {
+record ScramCredentials(UserCredentials users) {
     /** The number of rounds of the hash where the command line has none. */
     private static final int DEFAULT_ITERATIONS = 4096;
 
@@ -34,7 +33,7 @@ record ScramCredentials(ClusterClient clusterClient) {
 
     /** Prints the mechanisms and iterations of a user, or of all; nothing for a user without credentials. */
     void describe(@Nullable String user, PrintWriter out) throws CommandException {
-        for (UserScramCredentialsDescription each : descriptions(user))
+        for (UserScramCredentialsDescription each : users.describe(user == null ? List.of() : List.of(user)))
             out.println(ConsoleText
                     .sanitize("SCRAM credential configs for user-principal '" + each.name() + "' are "
                             + each.credentialInfos().stream()
@@ -42,15 +41,6 @@ record ScramCredentials(ClusterClient clusterClient) {
                                     .map(info -> info.mechanism().mechanismName() + "=iterations="
                                             + info.iterations())
                                     .collect(Collectors.joining(", "))));
-    }
-
-    private List<UserScramCredentialsDescription> descriptions(@Nullable String user)
-            throws CommandException {
-        return clusterClient.awaitUnless(ResourceNotFoundException.class,
-                clusterClient.admin().describeUserScramCredentials(user == null ? List.of() : List.of(user))
-                        .all())
-                .orElse(Map.of()).values().stream()
-                .sorted(Comparator.comparing(UserScramCredentialsDescription::name)).toList();
     }
 
     /** Sets and deletes credentials of one user. */
@@ -62,7 +52,7 @@ record ScramCredentials(ClusterClient clusterClient) {
         changes.deleted()
                 .forEach(key -> alterations
                         .add(new UserScramCredentialDeletion(user, ScramMechanism.fromMechanismName(key))));
-        clusterClient.await(clusterClient.admin().alterUserScramCredentials(alterations).all());
+        users.alter(alterations.stream());
     }
 
     private static UserScramCredentialUpsertion upsertion(String user, ScramMechanism mechanism,

@@ -3,7 +3,7 @@
  * clients, and the SCRAM credentials of users, with Kafka's options and output.
  *
  * <pre>
- *   {@link io.tidemark.cli.kafka.configs.EntityOptions} --&gt; {@link io.tidemark.cli.kafka.configs.SelectedEntity}
+ *   {@link io.tidemark.cli.kafka.configs.EntityOptions} --&gt; {@link io.tidemark.cli.kafka.configs.EntityOptions.SelectedEntity}
  *   settings: {@link io.tidemark.cli.kafka.configs.KafkaResourceConfigs}
  *   users, clients, addresses: {@link io.tidemark.cli.kafka.configs.ClientQuotas}, {@link io.tidemark.cli.kafka.configs.ScramCredentials}
  * </pre>

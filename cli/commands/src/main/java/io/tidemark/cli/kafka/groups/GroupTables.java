@@ -1,22 +1,28 @@
 package io.tidemark.cli.kafka.groups;
 
+import io.tidemark.cli.groups.OffsetsCsv;
 import io.tidemark.cli.groups.PartitionLag;
 import io.tidemark.cli.kafka.KafkaTable;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** The tables of {@code --describe}, with Kafka's columns. */
+/** The tables of {@code kafka-consumer-groups.sh}, with Kafka's columns. */
 final class GroupTables {
     private static final int NARROW = 10;
     private static final int MEDIUM = 15;
@@ -24,6 +30,17 @@ final class GroupTables {
     private static final int WIDEST = 25;
 
     private GroupTables() {}
+
+    /** The groups of {@code --list}. */
+    static KafkaTable<GroupListing> listings(boolean withTypes, boolean withStates) {
+        KafkaTable<GroupListing> table = new KafkaTable<GroupListing>().column("GROUP", WIDEST,
+                GroupListing::groupId);
+        if (withTypes)
+            table.column("TYPE", WIDE, group -> group.type().orElse(GroupType.UNKNOWN));
+        if (withStates)
+            table.column("STATE", WIDE, group -> group.groupState().orElse(GroupState.UNKNOWN));
+        return table;
+    }
 
     /**
      * The partitions of a group with their offsets and members.
@@ -115,5 +132,30 @@ final class GroupTables {
 
     private static String address(Node node) {
         return "%s:%d  (%s)".formatted(node.host(), node.port(), node.idString());
+    }
+
+    static KafkaTable<NewOffset> newOffsets() {
+        return new KafkaTable<NewOffset>().column("GROUP", MEDIUM, NewOffset::group)
+                .column("TOPIC", MEDIUM, each -> each.partition().topic())
+                .column("PARTITION", NARROW, each -> each.partition().partition())
+                .column("NEW-OFFSET", 0, NewOffset::offset);
+    }
+
+    /** The partitions of {@code --delete-offsets}, each with its result. */
+    static KafkaTable<TopicPartition> deletions(Map<TopicPartition, String> statuses) {
+        return new KafkaTable<TopicPartition>().column("TOPIC", MEDIUM, TopicPartition::topic)
+                .column("PARTITION", NARROW, TopicPartition::partition).column("STATUS", 0, statuses::get);
+    }
+
+    /** The offset from which a group goes on in a partition after {@code --reset-offsets}. */
+    record NewOffset(String group, TopicPartition partition, long offset) {
+        /** Formats it as a line of a file for {@code --from-file}. */
+        String csv(boolean withGroup) {
+            List<String> values = new ArrayList<>(List.of(partition.topic(),
+                    Integer.toString(partition.partition()), Long.toString(offset)));
+            if (withGroup)
+                values.addFirst(group);
+            return OffsetsCsv.line(values);
+        }
     }
 }

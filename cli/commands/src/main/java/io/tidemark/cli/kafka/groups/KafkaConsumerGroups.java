@@ -3,18 +3,37 @@ package io.tidemark.cli.kafka.groups;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.groups.DescribedGroup;
+import io.tidemark.cli.groups.TopicSelection;
 import io.tidemark.cli.kafka.RemovedOptions;
+import io.tidemark.cli.kafka.groups.GroupTables.NewOffset;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.LogOffsets;
+import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.groups.GroupOffsets;
+import io.tidemark.common.admin.groups.StoredOffsets;
 import io.tidemark.common.admin.text.ConsoleText;
-import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.DeleteConsumerGroupOffsetsResult;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -26,6 +45,8 @@ import picocli.CommandLine.Option;
     "  kafka-consumer-groups.sh --bootstrap-server 127.0.0.1:9092 --describe --group billing",
     "  kafka-consumer-groups.sh --reset-offsets --group billing --topic orders --to-earliest --execute"})
 public final class KafkaConsumerGroups extends ConnectingCommand implements OptionHints {
+    private static final String DONE = "Successful";
+
     /** The options of which one says what to do. */
     private static final class Action {
         @Option(names = "--list", description = "List the groups; with --state or --type also these.")
@@ -114,108 +135,182 @@ public final class KafkaConsumerGroups extends ConnectingCommand implements Opti
             throw usageError("--delete-offsets takes one --group, and its topics with --topic");
         if (action.resetOffsets != (scenario != null))
             throw usageError("--reset-offsets and a position such as --to-earliest go together");
-        if (action.resetOffsets && topics.isEmpty() && !allTopics && !isFromFile())
+        if (scenario != null && topics.isEmpty() && !allTopics && !scenario.isFromFile())
             throw usageError("Specify --topic NAME or --all-topics");
         if (execute && dryRun)
             throw usageError(
                     "--execute changes the offsets, and --dry-run does not; only one of them can be given");
     }
 
-    private boolean isFromFile() {
-        return scenario != null && scenario.file() != null;
-    }
-
     /** Returns whether everything that was asked for is done. */
-    private boolean run(ClusterClient clusterClient) throws CommandException {
-        GroupList list = new GroupList(clusterClient);
+    private boolean run(ClusterClient client) throws CommandException {
         if (action.list) {
-            list.print(out(), state, type);
+            list(client);
             return true;
         }
-        List<String> names = allGroups ? list.names() : groups;
+        List<String> names = allGroups ? listings(client, ListGroupsOptions.forConsumerGroups()).stream()
+                .map(GroupListing::groupId).toList() : groups;
         if (action.delete)
-            return new GroupDeletion(clusterClient, out()).deleteGroups(names);
+            return deleteGroups(client, names);
         if (action.deleteOffsets)
-            return new GroupDeletion(clusterClient, out()).deleteOffsets(names.getFirst(), topics);
-        if (action.describe)
-            new GroupDescriber(clusterClient, out(), err()).describe(names, view(), verbose);
-        else if (scenario != null)
-            reset(new OffsetReset(clusterClient, scenario, allTopics ? List.of() : topics,
-                    err()), names, out());
+            return deleteOffsets(client, names.getFirst());
+        if (action.describe) {
+            for (String name : names)
+                describe(client, name);
+        } else if (scenario != null) {
+            reset(client, scenario, names);
+        }
         return true;
     }
 
-    private GroupDescriber.View view() {
-        if (members)
-            return GroupDescriber.View.MEMBERS;
-        return state == null || offsets ? GroupDescriber.View.OFFSETS : GroupDescriber.View.STATE;
+    // ---- --list
+
+    private void list(ClusterClient client) throws CommandException {
+        ListGroupsOptions filter = ListGroupsOptions.forConsumerGroups();
+        if (state == null && type == null) {
+            listings(client, filter).forEach(group -> out().println(ConsoleText.sanitize(group.groupId())));
+            return;
+        }
+        filter.inGroupStates(parse(state, GroupState::parse, GroupState.UNKNOWN))
+                .withTypes(parse(type, GroupType::parse, GroupType.UNKNOWN));
+        GroupTables.listings(type != null, state != null).print(out(), listings(client, filter));
     }
 
-    private void reset(OffsetReset reset, List<String> names, PrintWriter out) throws CommandException {
-        List<NewOffset> newOffsets = reset.reset(names, execute);
+    private static List<GroupListing> listings(ClusterClient client, ListGroupsOptions filter)
+            throws CommandException {
+        return client.await(client.admin().listGroups(filter).all()).stream()
+                .sorted(Comparator.comparing(GroupListing::groupId)).toList();
+    }
+
+    private static <E> Set<E> parse(@Nullable String names, Function<String, E> parser, E unknown)
+            throws CommandException {
+        if (names == null || names.isEmpty())
+            return Set.of();
+        Set<E> parsed = Arrays.stream(names.split(",")).map(name -> parser.apply(name.strip()))
+                .collect(Collectors.toSet());
+        if (parsed.contains(unknown))
+            throw new CommandException("'" + names
+                    + "' has a name that no group has; 'kafka-consumer-groups.sh --list --state --type' shows theirs");
+        return parsed;
+    }
+
+    // ---- --describe
+
+    private void describe(ClusterClient client, String name) throws CommandException {
+        ConsumerGroupDescription group = Objects.requireNonNull(
+                client.await(client.admin().describeConsumerGroups(List.of(name)).all()).get(name));
+        if (members) {
+            begin(group);
+            GroupTables.members(group, verbose).print(out(), group.members());
+        } else if (state != null && !offsets) {
+            begin(group);
+            GroupTables.state(verbose).print(out(), List.of(group));
+        } else {
+            DescribedGroup described = DescribedGroup.complete(client, group);
+            begin(described.group());
+            GroupTables.offsets(name, verbose ? GroupOffsets.committed(client, name) : null).print(out(),
+                    described.partitions());
+            if (described.unavailable() != null)
+                err().println(described.unavailable());
+        }
+    }
+
+    private void begin(ConsumerGroupDescription group) {
+        if (group.members().isEmpty())
+            err().println("The group '" + ConsoleText.sanitize(group.groupId()) + "' has no members");
+        else if (group.groupState() != GroupState.STABLE)
+            err().println("The group '" + ConsoleText.sanitize(group.groupId()) + "' is rebalancing");
+        out().println();
+    }
+
+    // ---- --reset-offsets
+
+    private void reset(ClusterClient client, ResetScenario to, List<String> names) throws CommandException {
+        LogOffsets log = new LogOffsets(client);
+        List<NewOffset> all = new ArrayList<>();
+        for (StoredOffsets group : resettable(client, names)) {
+            Map<TopicPartition, OffsetAndMetadata> after = new TreeMap<>(TopicPartitions.BY_NAME);
+            to.offsets(group, allTopics ? List.of() : topics, log, err())
+                    .forEach((partition, offset) -> after.put(partition, new OffsetAndMetadata(offset)));
+            if (execute)
+                group.write(after);
+            after.forEach((partition, next) -> all.add(new NewOffset(group.group(), partition, next.offset())));
+        }
         if (!execute && !dryRun)
             err().println("Nothing was changed; add --execute to apply");
         if (export) {
-            newOffsets.forEach(each -> out.println(each.csv(names.size() > 1)));
+            all.forEach(offset -> out().println(offset.csv(names.size() > 1)));
         } else {
-            out.println();
-            NewOffset.table().print(out, newOffsets);
+            out().println();
+            GroupTables.newOffsets().print(out(), all);
         }
     }
 
-    /** Describes groups, each with a table of its own. */
-    private static final class GroupDescriber {
-        /** What a table shows. */
-        enum View {
-            OFFSETS, MEMBERS, STATE
+    /** Checks all groups before the first one changes. A group that does not exist yet is created by its offsets. */
+    private static List<StoredOffsets> resettable(ClusterClient client, List<String> names)
+            throws CommandException {
+        List<StoredOffsets> all = new ArrayList<>();
+        for (String name : names) {
+            StoredOffsets group = StoredOffsets.of(client, name);
+            if (group.isShareGroup())
+                throw new CommandException(
+                        "The group '" + name + "' is a share group; 'tidemark groups reset' sets its offsets");
+            if (group.members() > 0)
+                throw new CommandException("The group '" + name + "' has active members; stop them first");
+            all.add(group);
         }
+        return all;
+    }
 
-        private final ClusterClient clusterClient;
-        private final PrintWriter out;
-        private final PrintWriter err;
+    // ---- --delete and --delete-offsets
 
-        GroupDescriber(ClusterClient clusterClient, PrintWriter out, PrintWriter err) {
-            this.clusterClient = clusterClient;
-            this.out = out;
-            this.err = err;
+    /** Deletes groups, and reports the result; returns whether all are deleted. */
+    private boolean deleteGroups(ClusterClient client, List<String> names) {
+        List<String> deleted = new ArrayList<>();
+        Map<String, String> failed = new TreeMap<>();
+        for (Map.Entry<String, KafkaFuture<Void>> each : client.admin().deleteConsumerGroups(names)
+                .deletedGroups().entrySet()) {
+            String status = status(client, each.getValue());
+            if (status.equals(DONE))
+                deleted.add(each.getKey());
+            else
+                failed.put(each.getKey(), status);
         }
-
-        /**
-         * Prints the tables.
-         *
-         * @param isVerbose whether they have all columns
-         */
-        void describe(List<String> groups, View view, boolean isVerbose) throws CommandException {
-            for (String name : groups) {
-                if (view == View.OFFSETS) {
-                    DescribedGroup group = DescribedGroup.complete(clusterClient, read(name));
-                    begin(group.group());
-                    GroupTables.offsets(name, isVerbose ? GroupOffsets.committed(clusterClient, name) : null)
-                            .print(out, group.partitions());
-                    if (group.unavailable() != null)
-                        err.println(group.unavailable());
-                } else {
-                    ConsumerGroupDescription group = read(name);
-                    begin(group);
-                    if (view == View.MEMBERS)
-                        GroupTables.members(group, isVerbose).print(out, group.members());
-                    else
-                        GroupTables.state(isVerbose).print(out, List.of(group));
-                }
-            }
+        String quoted = ConsoleText.sanitize("'" + String.join("', '", deleted) + "'");
+        if (failed.isEmpty()) {
+            out().println("Deletion of requested consumer groups (" + quoted + ") was successful.");
+            return true;
         }
+        failed.forEach((group, status) -> out()
+                .println(ConsoleText.sanitize("* Group '" + group + "' could not be deleted. " + status)));
+        if (!deleted.isEmpty())
+            out().println("These consumer groups were deleted successfully: " + quoted);
+        return false;
+    }
 
-        private ConsumerGroupDescription read(String group) throws CommandException {
-            return Objects.requireNonNull(clusterClient
-                    .await(clusterClient.admin().describeConsumerGroups(List.of(group)).all()).get(group));
-        }
+    /** Deletes the offsets of a group, and reports the result; returns whether all are deleted. */
+    private boolean deleteOffsets(ClusterClient client, String group) throws CommandException {
+        Set<TopicPartition> partitions = TopicSelection.partitions(client, topics);
+        DeleteConsumerGroupOffsetsResult result = client.admin().deleteConsumerGroupOffsets(group,
+                partitions);
+        Map<TopicPartition, String> statuses = new LinkedHashMap<>();
+        partitions.forEach(
+                partition -> statuses.put(partition, status(client, result.partitionResult(partition))));
+        boolean isDone = statuses.values().stream().allMatch(DONE::equals);
+        if (isDone)
+            out().println(
+                    "Request succeeded for deleting offsets from group " + ConsoleText.sanitize(group) + ".");
+        out().println();
+        GroupTables.deletions(statuses).print(out(), partitions);
+        return isDone;
+    }
 
-        private void begin(ConsumerGroupDescription group) {
-            if (group.members().isEmpty())
-                err.println("The group '" + ConsoleText.sanitize(group.groupId()) + "' has no members");
-            else if (group.groupState() != GroupState.STABLE)
-                err.println("The group '" + ConsoleText.sanitize(group.groupId()) + "' is rebalancing");
-            out.println();
+    private static String status(ClusterClient client, KafkaFuture<Void> result) {
+        try {
+            client.await(result);
+            return DONE;
+        } catch (CommandException e) {
+            return "Error: " + e.getMessage();
         }
     }
 }

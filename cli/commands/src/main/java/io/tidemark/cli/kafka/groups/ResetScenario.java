@@ -1,15 +1,20 @@
 package io.tidemark.cli.kafka.groups;
 
 import io.tidemark.cli.Converters;
+import io.tidemark.cli.groups.OffsetsCsv;
+import io.tidemark.cli.groups.TopicSelection;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.Position;
+import io.tidemark.common.admin.groups.GroupOffsets;
+import io.tidemark.common.admin.groups.StoredOffsets;
 import io.tidemark.common.system.SystemClock;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -43,31 +48,40 @@ final class ResetScenario {
     @Option(names = "--from-file", paramLabel = "FILE", description = "To the offsets of a file that --export has written.")
     private @Nullable Path file;
 
-    /** The file of offsets; null for another scenario. */
-    @Nullable
-    Path file() {
-        return file;
+    boolean isFromFile() {
+        return file != null;
     }
 
-    /** Returns the new offset of each partition. */
-    Map<TopicPartition, Long> offsets(LogOffsets log, Collection<TopicPartition> partitions,
-            Map<TopicPartition, OffsetAndMetadata> committed, PrintWriter err) throws CommandException {
+    /**
+     * Returns the new offsets of a group.
+     *
+     * @param topics the values of {@code --topic}; empty for all topics in which the group has offsets
+     */
+    Map<TopicPartition, Long> offsets(StoredOffsets group, List<String> topics, LogOffsets log, PrintWriter err)
+            throws CommandException {
+        if (file != null)
+            return nearest(log, read(file, group.group()), err);
+        Map<TopicPartition, OffsetAndMetadata> committed = group.read();
+        Collection<TopicPartition> partitions = topics.isEmpty() ? committed.keySet()
+                : TopicSelection.partitions(group.clusterClient(), topics);
         if (shiftBy != null)
-            return nearest(log, shifted(partitions, committed, shiftBy), err);
-        if (toOffset != null)
-            return nearest(log, same(partitions, toOffset), err);
+            return nearest(log, GroupOffsets.shifted(partitions, committed, shiftBy,
+                    "--to-offset, --to-earliest and --to-latest set one"), err);
+        Long offset = toOffset;
+        if (offset != null)
+            return nearest(log, partitions.stream().collect(Collectors.toMap(each -> each, _ -> offset)), err);
         if (!toCurrent)
             return log.at(position(), partitions);
         Map<TopicPartition, Long> offsets = new HashMap<>(log.latest(partitions));
-        offsets.replaceAll((partition, end) -> {
-            OffsetAndMetadata current = committed.get(partition);
-            return current == null ? end : (Long) current.offset();
-        });
+        committed.forEach((partition, current) -> offsets.replace(partition, current.offset()));
         return offsets;
     }
 
-    private static Map<TopicPartition, Long> same(Collection<TopicPartition> partitions, long offset) {
-        return partitions.stream().collect(Collectors.toMap(each -> each, _ -> offset));
+    private static Map<TopicPartition, Long> read(Path file, String group) throws CommandException {
+        Map<TopicPartition, Long> offsets = OffsetsCsv.read(file, group).get(group);
+        if (offsets == null)
+            throw new CommandException("The file of --from-file has no offsets of the group '" + group + "'");
+        return offsets;
     }
 
     private Position position() throws CommandException {
@@ -85,22 +99,8 @@ final class ResetScenario {
         throw new IllegalStateException("No position");
     }
 
-    /** Adds a number to the committed offsets. */
-    static Map<TopicPartition, Long> shifted(Collection<TopicPartition> partitions,
-            Map<TopicPartition, OffsetAndMetadata> committed, long by) throws CommandException {
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        for (TopicPartition partition : partitions) {
-            OffsetAndMetadata current = committed.get(partition);
-            if (current == null)
-                throw new CommandException("The group has no offset in " + partition
-                        + " that could be shifted; --to-offset, --to-earliest and --to-latest set one");
-            offsets.put(partition, current.offset() + Math.min(by, Long.MAX_VALUE - current.offset()));
-        }
-        return offsets;
-    }
-
     /** Replaces offsets outside of a log by the nearest one in it, with a warning, as Kafka's tool does. */
-    static Map<TopicPartition, Long> nearest(LogOffsets log, Map<TopicPartition, Long> offsets,
+    private static Map<TopicPartition, Long> nearest(LogOffsets log, Map<TopicPartition, Long> offsets,
             PrintWriter err)
             throws CommandException {
         Map<TopicPartition, Long> nearest = log.nearest(offsets);

@@ -1,15 +1,20 @@
 package io.tidemark.cli.kafka.nodes;
 
 import io.tidemark.cli.ConsoleCommand;
+import io.tidemark.cli.cluster.ConnectionOptions;
 import io.tidemark.cli.kafka.KafkaTable;
+import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ApiVersionsClient;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.text.ConsoleText;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Map;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.Node;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -33,8 +38,7 @@ public final class KafkaClusterTool extends ConsoleCommand {
     static final class PrintId extends ClusterToolAction {
         @Override
         void run(ClusterClient client) throws CommandException {
-            String id = client.await(client.admin().describeCluster().clusterId());
-            out().println(ConsoleText.sanitize("Cluster ID: " + id));
+            out().println(ConsoleText.sanitize("Cluster ID: " + client.clusterId()));
         }
     }
 
@@ -64,8 +68,7 @@ public final class KafkaClusterTool extends ConsoleCommand {
         @Override
         void run(ClusterClient client) throws CommandException {
             try (ApiVersionsClient versions = new ApiVersionsClient(settings())) {
-                client.await(client.admin().describeCluster().nodes()).stream()
-                        .sorted(Comparator.comparingInt(Node::id)).map(versions::describe)
+                client.brokers().stream().sorted(Comparator.comparingInt(Node::id)).map(versions::describe)
                         .forEach(out()::println);
             }
         }
@@ -94,6 +97,43 @@ public final class KafkaClusterTool extends ConsoleCommand {
         void run(ClusterClient client) throws CommandException {
             client.await(client.admin().unregisterController(id).all());
             out().println("Controller " + id + " is no longer registered.");
+        }
+    }
+
+    /** A subcommand of {@code kafka-cluster.sh}, the only tool that has these short options. */
+    abstract static class ClusterToolAction extends ConsoleCommand {
+        @Option(names = {"-b",
+            "--bootstrap-server"}, paramLabel = "HOST:PORT[,..]", description = ConnectionOptions.SERVERS_DESCRIPTION)
+        private @Nullable String servers;
+
+        @Option(names = {"-c", "--command-config",
+            "--config"}, paramLabel = "FILE", description = "Properties for Kafka's client, such as its security settings.")
+        private @Nullable Path config;
+
+        @Option(names = {"-C",
+            "--bootstrap-controller"}, paramLabel = "HOST:PORT[,..]", description = "Connect to these controllers instead of brokers.")
+        private @Nullable String controllers;
+
+        abstract void run(ClusterClient client) throws CommandException;
+
+        @Override
+        public final Integer call() throws CommandException {
+            try (ClusterClient client = connect()) {
+                run(client);
+            }
+            return 0;
+        }
+
+        private ClusterClient connect() throws CommandException {
+            OptionRules rules = new OptionRules(spec);
+            rules.exclude("--bootstrap-server", "--bootstrap-controller");
+            rules.exclude("--include-fenced-brokers", "--bootstrap-controller");
+            ConnectionOptions options = ConnectionOptions.of(servers, config);
+            return controllers == null ? options.connect() : options.connectToControllers(controllers);
+        }
+
+        Map<String, Object> settings() throws CommandException {
+            return ConnectionOptions.of(servers, config).settings(Map.of());
         }
     }
 }

@@ -4,6 +4,7 @@ import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
+import io.tidemark.cli.kafka.topics.TopicDescriber.PartitionFilter;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.MissingTopic;

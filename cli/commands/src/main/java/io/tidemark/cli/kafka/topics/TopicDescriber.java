@@ -1,9 +1,9 @@
 package io.tidemark.cli.kafka.topics;
 
-import io.tidemark.cli.kafka.topics.PartitionFilter.PartitionState;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.plan.Reassignments;
 import io.tidemark.common.admin.text.BrokerIdList;
 import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 record TopicDescriber(ClusterClient clusterClient, Set<PartitionFilter> filters, boolean onlyWithOverrides) {
     void print(Collection<TopicDescription> topics, PrintWriter out) throws CommandException {
         Map<String, Config> configs = configs(topics);
-        Map<TopicPartition, PartitionReassignment> reassignments = reassignments(topics);
+        Map<TopicPartition, PartitionReassignment> reassignments = new Reassignments(clusterClient)
+                .of(TopicPartitions.byId(topics).keySet());
         Set<Integer> liveBrokers = filters.contains(PartitionFilter.UNAVAILABLE) ? liveBrokers() : Set.of();
         for (TopicDescription topic : topics.stream().sorted(Comparator.comparing(TopicDescription::name))
                 .toList()) {
@@ -66,13 +67,6 @@ record TopicDescriber(ClusterClient clusterClient, Set<PartitionFilter> filters,
         clusterClient.await(clusterClient.admin().describeConfigs(resources).all())
                 .forEach((resource, config) -> configs.put(resource.name(), config));
         return configs;
-    }
-
-    private Map<TopicPartition, PartitionReassignment> reassignments(Collection<TopicDescription> topics)
-            throws CommandException {
-        Set<TopicPartition> partitions = TopicPartitions.byId(topics).keySet();
-        return clusterClient
-                .await(clusterClient.admin().listPartitionReassignments(partitions).reassignments());
     }
 
     private Set<Integer> liveBrokers() throws CommandException {
@@ -109,5 +103,58 @@ record TopicDescriber(ClusterClient clusterClient, Set<PartitionFilter> filters,
     /** The ids with commas between; brokers that do not report eligible leader replicas have null. */
     private static String ids(@Nullable List<Node> nodes) {
         return nodes == null ? "N/A" : BrokerIdList.text(nodes.stream().map(Node::id).toList());
+    }
+
+    /** The conditions by which {@code --describe} selects partitions; it shows those that meet any of the chosen ones. */
+    enum PartitionFilter {
+        UNDER_REPLICATED("--under-replicated-partitions"), //
+        UNAVAILABLE("--unavailable-partitions"), //
+        UNDER_MIN_ISR("--under-min-isr-partitions"), //
+        AT_MIN_ISR("--at-min-isr-partitions");
+
+        private final String option;
+
+        PartitionFilter(String option) {
+            this.option = option;
+        }
+
+        String option() {
+            return option;
+        }
+
+        boolean matches(PartitionState state) {
+            return switch (this) {
+                case UNDER_REPLICATED -> state.isr() < state.replicationFactor();
+                case UNAVAILABLE ->
+                    !state.hasLeader() || !state.liveBrokers().contains(state.partition().leader().id());
+                case UNDER_MIN_ISR -> !state.hasLeader() || state.isr() < state.minIsr();
+                case AT_MIN_ISR -> state.isr() == state.minIsr();
+            };
+        }
+    }
+
+    /**
+     * What the conditions depend on.
+     *
+     * @param reassignment the partition's unfinished reassignment, if there is one
+     * @param minIsr the topic's {@code min.insync.replicas}
+     * @param liveBrokers the ids of the brokers that the cluster reports
+     */
+    record PartitionState(TopicPartitionInfo partition, @Nullable PartitionReassignment reassignment,
+            int minIsr,
+            Set<Integer> liveBrokers) {
+        boolean hasLeader() {
+            return TopicPartitions.hasLeader(partition);
+        }
+
+        int isr() {
+            return partition.isr().size();
+        }
+
+        /** The number of replicas that the partition should have; those that a reassignment adds do not count yet. */
+        int replicationFactor() {
+            return reassignment == null ? partition.replicas().size()
+                    : reassignment.replicas().size() - reassignment.addingReplicas().size();
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.tidemark.cli.kafka.configs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.cli.kafka.configs.EntityOptions.SelectedEntity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.cli.groups.OffsetsCsv;
+import io.tidemark.cli.kafka.groups.GroupTables.NewOffset;
 import io.tidemark.common.admin.CommandException;
 import java.util.List;
 import java.util.Map;

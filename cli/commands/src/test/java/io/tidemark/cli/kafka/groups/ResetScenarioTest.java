@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.cli.groups.TopicSelection;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.groups.GroupOffsets;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -18,8 +19,8 @@ class ResetScenarioTest {
     @Test
     void onlyCommittedOffsetsCanBeShifted() throws CommandException {
         Map<TopicPartition, OffsetAndMetadata> committed = Map.of(FIRST, new OffsetAndMetadata(10));
-        assertThat(ResetScenario.shifted(List.of(FIRST), committed, -3)).isEqualTo(Map.of(FIRST, 7L));
-        assertThatThrownBy(() -> ResetScenario.shifted(List.of(FIRST, SECOND), committed, -3))
+        assertThat(GroupOffsets.shifted(List.of(FIRST), committed, -3, "")).isEqualTo(Map.of(FIRST, 7L));
+        assertThatThrownBy(() -> GroupOffsets.shifted(List.of(FIRST, SECOND), committed, -3, ""))
                 .isInstanceOf(CommandException.class).hasMessageContaining("no offset in orders-1");
     }
 

@@ -2,7 +2,8 @@ package io.tidemark.cli.kafka.topics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.kafka.topics.PartitionFilter.PartitionState;
+import io.tidemark.cli.kafka.topics.TopicDescriber.PartitionFilter;
+import io.tidemark.cli.kafka.topics.TopicDescriber.PartitionState;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

@@ -3,9 +3,12 @@ package io.tidemark.common.admin.access;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.AlterClientQuotasOptions;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
@@ -46,6 +49,17 @@ public final class QuotaEntities {
         return cluster.await(
                 cluster.admin().describeClientQuotas(ClientQuotaFilter.containsOnly(parts)).entities())
                 .getOrDefault(entity, Map.of());
+    }
+
+    /**
+     * Changes quotas of an entity: all of them, or none.
+     *
+     * @param validateOnly whether the cluster only checks the change
+     */
+    public static void alter(ClusterClient cluster, ClientQuotaEntity entity,
+            Collection<ClientQuotaAlteration.Op> changes, boolean validateOnly) throws CommandException {
+        cluster.await(cluster.admin().alterClientQuotas(List.of(new ClientQuotaAlteration(entity, changes)),
+                new AlterClientQuotasOptions().validateOnly(validateOnly)).all());
     }
 
     /** Describes an entity as a part of a sentence, such as "user ann, each client". */

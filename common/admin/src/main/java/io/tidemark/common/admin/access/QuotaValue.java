@@ -25,8 +25,11 @@ public final class QuotaValue {
         QuotaKind kind = kind(key).orElseThrow(() -> new CommandException(
                 "There is no quota '" + key + "'; there are " + Arrays.stream(QuotaKind.values())
                         .map(QuotaKind::key).sorted().collect(Collectors.joining(", "))));
-        if (isBytes(kind))
-            return DataSize.parse(value);
+        return isBytes(kind) ? DataSize.parse(value) : parseNumber(key, value);
+    }
+
+    /** Parses a value without a unit, for any key. */
+    public static double parseNumber(String key, String value) throws CommandException {
         try {
             return Double.parseDouble(value);
         } catch (NumberFormatException e) {

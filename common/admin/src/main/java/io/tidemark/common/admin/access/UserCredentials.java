@@ -5,6 +5,7 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -24,9 +25,14 @@ public record UserCredentials(ClusterClient clusterClient) {
 
     /** Returns all users, sorted by their names. */
     public List<UserScramCredentialsDescription> all() throws CommandException {
-        return clusterClient.await(clusterClient.admin().describeUserScramCredentials().all()).values()
-                .stream()
-                .sorted(Comparator.comparing(UserScramCredentialsDescription::name)).toList();
+        return describe(List.of());
+    }
+
+    /** Returns the named users, or all if none is named, sorted by their names; none if a named one does not exist. */
+    public List<UserScramCredentialsDescription> describe(List<String> users) throws CommandException {
+        return clusterClient.awaitUnless(ResourceNotFoundException.class,
+                clusterClient.admin().describeUserScramCredentials(users).all()).orElse(Map.of()).values()
+                .stream().sorted(Comparator.comparing(UserScramCredentialsDescription::name)).toList();
     }
 
     /** Returns the mechanisms with which a user can log in; empty if there is no such user. */
@@ -65,7 +71,7 @@ public record UserCredentials(ClusterClient clusterClient) {
         alter(mechanisms.stream().map(each -> new UserScramCredentialDeletion(user, each)));
     }
 
-    private void alter(Stream<UserScramCredentialAlteration> changes) throws CommandException {
+    public void alter(Stream<UserScramCredentialAlteration> changes) throws CommandException {
         clusterClient.await(clusterClient.admin().alterUserScramCredentials(changes.toList()).all());
     }
 }

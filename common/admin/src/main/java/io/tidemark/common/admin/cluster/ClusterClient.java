@@ -3,6 +3,7 @@ package io.tidemark.common.admin.cluster;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.status.NodeStatusRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,7 +17,10 @@ import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -318,6 +322,10 @@ public final class ClusterClient implements AutoCloseable {
         return await(admin().describeCluster().nodes());
     }
 
+    public String clusterId() throws CommandException {
+        return await(admin().describeCluster().clusterId());
+    }
+
     public Set<String> topicNames(boolean withInternal) throws CommandException {
         return await(admin().listTopics(new ListTopicsOptions().listInternal(withInternal)).names());
     }
@@ -330,6 +338,20 @@ public final class ClusterClient implements AutoCloseable {
     public Config config(ConfigResource.Type type, String name) throws CommandException {
         return await(admin().describeConfigs(List.of(new ConfigResource(type, name))).all()).values()
                 .iterator().next();
+    }
+
+    /**
+     * Changes configs of a resource: all of them, or none.
+     *
+     * @param validateOnly whether the cluster only checks the change
+     */
+    public void alterConfigs(ConfigResource resource, Map<String, String> set, Collection<String> deleted,
+            boolean validateOnly) throws CommandException {
+        List<AlterConfigOp> changes = new ArrayList<>();
+        set.forEach((key, value) -> changes.add(new AlterConfigOp(new ConfigEntry(key, value), OpType.SET)));
+        deleted.forEach(key -> changes.add(new AlterConfigOp(new ConfigEntry(key, ""), OpType.DELETE)));
+        await(admin().incrementalAlterConfigs(Map.of(resource, changes),
+                new AlterConfigsOptions().validateOnly(validateOnly)).all());
     }
 
     /** Sends a request to a given broker, once. */

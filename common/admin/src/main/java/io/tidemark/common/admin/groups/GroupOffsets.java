@@ -2,6 +2,7 @@ package io.tidemark.common.admin.groups;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -10,7 +11,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
-/** Reads the committed offsets of a group. */
+/** Reads the committed offsets of a group, and computes new ones from them. */
 public final class GroupOffsets {
     private GroupOffsets() {}
 
@@ -18,6 +19,24 @@ public final class GroupOffsets {
     public static Map<TopicPartition, OffsetAndMetadata> committed(ClusterClient clusterClient, String group)
             throws CommandException {
         return await(clusterClient, clusterClient.admin().listConsumerGroupOffsets(group));
+    }
+
+    /**
+     * Adds a number to the committed offsets of partitions, each of which must have one.
+     *
+     * @param remedy how the command sets an offset, for the error
+     */
+    public static Map<TopicPartition, Long> shifted(Collection<TopicPartition> partitions,
+            Map<TopicPartition, OffsetAndMetadata> committed, long by, String remedy) throws CommandException {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        for (TopicPartition partition : partitions) {
+            OffsetAndMetadata from = committed.get(partition);
+            if (from == null)
+                throw new CommandException(
+                        "The group has no offset in " + partition + " that could be shifted; " + remedy);
+            offsets.put(partition, from.offset() + Math.min(by, Long.MAX_VALUE - from.offset()));
+        }
+        return offsets;
     }
 
     /** Waits for the offsets of one group. Omits partitions without one; a group that does not exist has none. */

@@ -5,9 +5,6 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.port.Clock;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.AlterConfigsOptions;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -74,10 +71,7 @@ final class ScheduleResumption {
     }
 
     private void setUnpaused(boolean onlyValidates) throws CommandException {
-        AlterConfigOp change = new AlterConfigOp(new ConfigEntry(ScheduleTopics.PAUSE, "false"),
-                AlterConfigOp.OpType.SET);
-        cluster.await(cluster.admin().incrementalAlterConfigs(
-                Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), List.of(change)),
-                new AlterConfigsOptions().validateOnly(onlyValidates)).all());
+        cluster.alterConfigs(new ConfigResource(ConfigResource.Type.TOPIC, topic),
+                Map.of(ScheduleTopics.PAUSE, "false"), List.of(), onlyValidates);
     }
 }

@@ -5,14 +5,17 @@ import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.TextFile;
 import io.tidemark.common.text.Printable;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
@@ -27,6 +30,8 @@ public final class OffsetsCsv {
     private static final int MAX_LINES_ABOVE_HEADER = 20;
     private static final int MAX_QUOTED_CHARS = 40;
     private static final int NONE = -1;
+    private static final String SEPARATORS = ",;\t|";
+    private static final String QUOTE = "\"";
 
     /** The names of the column of offsets; of several in a header, the earliest of these counts. */
     private static final List<String> OFFSET_NAMES = List.of("newoffset", "offset", "currentoffset");
@@ -70,9 +75,11 @@ public final class OffsetsCsv {
         this.defaultGroup = defaultGroup;
     }
 
-    /** Formats a line without its end. */
+    /** Formats a line without its end. Values are quoted where they contain separators, blanks or quotes. */
     public static String line(List<String> values) {
-        return CsvRows.line(values);
+        return values.stream().map(
+                each -> each.matches("[^\",;|\\s]*") ? each : QUOTE + each.replace(QUOTE, "\"\"") + QUOTE)
+                .collect(Collectors.joining(","));
     }
 
     /** Reads a file, as {@link #parse} does. */
@@ -107,13 +114,13 @@ public final class OffsetsCsv {
     private int findHeader(String text) {
         List<String> lines = text.lines().limit(MAX_LINES_ABOVE_HEADER + 1)
                 .takeWhile(each -> each.length() <= MAX_LINE_CHARS
-                        && CsvRows.separator(each, OffsetsCsv::endsWithNumbers).isEmpty())
+                        && findSeparator(each, OffsetsCsv::endsWithNumbers).isEmpty())
                 .toList();
         for (int at = 0; at < lines.size(); at++) {
-            separator = CsvRows.separator(lines.get(at), cells -> CsvColumns.ofHeader(cells).isPresent())
+            separator = findSeparator(lines.get(at), cells -> CsvColumns.ofHeader(cells).isPresent())
                     .orElse(null);
             if (separator != null) {
-                header = CsvColumns.ofHeader(CsvRows.cells(lines.get(at), separator)).orElseThrow();
+                header = CsvColumns.ofHeader(cells(lines.get(at), separator)).orElseThrow();
                 return at + 1;
             }
         }
@@ -127,8 +134,8 @@ public final class OffsetsCsv {
 
     private void readRow(String line) throws CommandException {
         if (separator == null)
-            separator = CsvRows.separator(line, OffsetsCsv::endsWithNumbers).orElse(',');
-        List<String> cells = CsvRows.cells(line, separator);
+            separator = findSeparator(line, OffsetsCsv::endsWithNumbers).orElse(',');
+        List<String> cells = cells(line, separator);
         if (header != null && CsvColumns.ofHeader(cells).filter(header::equals).isPresent())
             return;
         CsvColumns columns = header == null ? columnsWithoutHeader(cells) : header;
@@ -176,5 +183,38 @@ public final class OffsetsCsv {
 
     private CommandException refusal(String problem) {
         return new CommandException("Line " + number + " of the file " + problem);
+    }
+
+    /** Returns the first separator with which a line has the expected form. */
+    private static Optional<Character> findSeparator(String line, Predicate<List<String>> isExpected) {
+        return SEPARATORS.chars().mapToObj(each -> (char) each)
+                .filter(each -> isExpected.test(cells(line, each))).findFirst();
+    }
+
+    /**
+     * Returns the cells of a line without their quotes and the blanks outside of those, and without empty cells at the end.
+     * No cell spans lines.
+     */
+    private static List<String> cells(String line, char separator) {
+        List<String> cells = new ArrayList<>();
+        boolean isQuoted = false;
+        int from = 0;
+        for (int at = 0; at < line.length(); at++) {
+            isQuoted ^= line.charAt(at) == '"';
+            if (line.charAt(at) == separator && !isQuoted) {
+                cells.add(unquote(line.substring(from, at)));
+                from = at + 1;
+            }
+        }
+        cells.add(unquote(line.substring(from)));
+        while (!cells.isEmpty() && cells.getLast().isEmpty())
+            cells.removeLast();
+        return cells;
+    }
+
+    private static String unquote(String cell) {
+        String text = cell.replaceAll("^\\h++|(?<!\\h)\\h++$", "");
+        return text.length() > 1 && text.startsWith(QUOTE) && text.endsWith(QUOTE)
+                ? text.substring(1, text.length() - 1).replace("\"\"", QUOTE) : text;
     }
 }

@@ -5,6 +5,8 @@ import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.OptionHints;
 import io.tidemark.cli.Synonym;
 import io.tidemark.cli.cluster.ConnectingCommand;
+import io.tidemark.cli.cluster.ConnectionOptions;
+import io.tidemark.cli.cluster.RegistryOption;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.produce.InputLines.Content;
 import io.tidemark.common.admin.CommandException;
@@ -12,12 +14,17 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.ResourceSettings;
 import io.tidemark.common.admin.records.KeyPlacement;
 import io.tidemark.common.admin.records.KeyPlacement.Compaction;
+import io.tidemark.common.admin.records.RecordPart;
+import io.tidemark.common.admin.registry.PayloadEncoder;
+import io.tidemark.common.admin.registry.RegistryClient;
+import io.tidemark.common.admin.registry.VersionName;
 import io.tidemark.common.admin.schedules.ScheduleTopics;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.system.SystemClock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -246,5 +253,65 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
 
         @Option(names = {"-P", "-l"}, hidden = true, description = "", preprocessor = Synonym.class)
         boolean producer;
+    }
+
+    /** The options of {@link ProduceCommand} for records with schemas. */
+    private static final class EncodingOptions {
+
+        @Mixin
+        RegistryOption registry;
+
+        @Option(names = "--schema", paramLabel = "SUBJECT", description = "Values are JSON; encode them with this subject's schema, such as orders-value.")
+        private @Nullable String subject;
+
+        @Option(names = "--schema-version", paramLabel = "N", converter = Converters.ToSchemaVersion.class, description = "The version of --schema (default: latest).")
+        private int version = VersionName.LATEST;
+
+        @Option(names = "--message", paramLabel = "NAME", description = "The Protobuf message of --schema (default: the first).")
+        private @Nullable String message;
+
+        @Option(names = "--key-schema", paramLabel = "SUBJECT", description = "As --schema, for keys.")
+        private @Nullable String keySubject;
+
+        @Option(names = "--key-schema-version", paramLabel = "N", converter = Converters.ToSchemaVersion.class, description = "The version of --key-schema.")
+        private int keyVersion = VersionName.LATEST;
+
+        @Option(names = "--key-message", paramLabel = "NAME", description = "The Protobuf message of --key-schema.")
+        private @Nullable String keyMessage;
+
+        /** Returns what is wrong with the options; null if nothing is. */
+        @Nullable
+        String problem(boolean hasKeys) {
+            if (subject == null && (version != VersionName.LATEST || message != null))
+                return "--schema-version and --message need --schema";
+            if (keySubject == null && (keyVersion != VersionName.LATEST || keyMessage != null))
+                return "--key-schema-version and --key-message need --key-schema";
+            if (keySubject != null && !hasKeys)
+                return "--key-schema needs --key, --key-separator or --json";
+            return registry.isGiven() && subject == null && keySubject == null
+                    ? "--registry needs --schema or --key-schema" : null;
+        }
+
+        boolean encodesValues() {
+            return subject != null;
+        }
+
+        /** Returns a format that encodes the records of another one; that one itself if no schema is named. */
+        LineFormat applyTo(LineFormat format, ConnectionOptions cluster) throws CommandException {
+            if (subject == null && keySubject == null)
+                return format;
+            Map<RecordPart, PayloadEncoder> encoders = new EnumMap<>(RecordPart.class);
+            try (RegistryClient client = registry.open(cluster)) {
+                if (keySubject != null)
+                    encoders.put(RecordPart.KEY,
+                            new PayloadEncoder(client, new VersionName(keySubject, keyVersion), keyMessage));
+                if (subject != null)
+                    encoders.put(RecordPart.VALUE,
+                            new PayloadEncoder(client, new VersionName(subject, version), message));
+            }
+            return new LineFormat.WithSchemas(
+                    format instanceof LineFormat.Json ? new LineFormat.Json(encoders.keySet()) : format,
+                    encoders);
+        }
     }
 }

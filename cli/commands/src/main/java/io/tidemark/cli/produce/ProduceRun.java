@@ -7,6 +7,7 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.records.MalformedLine;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.TextFile;
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.system.SystemClock;
 import io.tidemark.common.text.LineTooLong;
 import io.tidemark.common.text.TextEncoding;
@@ -67,9 +68,7 @@ final class ProduceRun {
 
     /** Sends records until the input ends or a record fails; returns the problem if the input has one, else null. */
     private @Nullable String sendAll(LineConverter converter) throws CommandException {
-        try (lines;
-                ReadingProgress progress = new ReadingProgress(lines, sender,
-                        new Progress(err, SystemClock.INSTANCE), SystemClock.INSTANCE)) {
+        try (lines; ReadingProgress progress = new ReadingProgress(lines.totalBytes())) {
             for (byte[] text = lines.next(); text != null && sender.isAccepting(); text = lines.next()) {
                 ProducerRecord<byte[], byte[]> record = converter.record(text);
                 warnUnlessUtf8(text);
@@ -144,5 +143,39 @@ final class ProduceRun {
 
     private String acknowledged() {
         return ConsoleText.count(sender.acknowledged(), "record") + " acknowledged";
+    }
+
+    /**
+     * Shows how much of the files was read and how many records were acknowledged, if that takes more than a moment. Shows
+     * nothing for stdin, whose size is unknown. Owned by the thread that reads.
+     */
+    private final class ReadingProgress implements AutoCloseable {
+        private static final Duration MOMENT = Duration.ofSeconds(1);
+
+        /** Lines between two looks at the clock. */
+        private static final int STEP = 1_000;
+
+        private final Clock clock = SystemClock.INSTANCE;
+        private final Progress progress = new Progress(err, clock);
+        private final long startNanos = clock.monotonicNanos();
+        private final long totalBytes;
+
+        ReadingProgress(long totalBytes) {
+            this.totalBytes = totalBytes;
+        }
+
+        /** Called after each line. */
+        void onLine() {
+            if (totalBytes == 0 || lines.lineNumber() % STEP != 0
+                    || clock.monotonicNanos() - startNanos < MOMENT.toNanos())
+                return;
+            progress.update("%d %% read (%s), %s acknowledged".formatted(lines.bytesRead() * 100 / totalBytes,
+                    lines.current(), ConsoleText.count(sender.acknowledged(), "record")));
+        }
+
+        @Override
+        public void close() {
+            progress.close();
+        }
     }
 }

@@ -4,14 +4,22 @@ import io.netty.handler.ssl.ClientAuth;
 import io.tidemark.common.system.IoReason;
 import io.tidemark.common.system.OsDisk;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
 import java.security.KeyException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.SignatureException;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +46,10 @@ public final class LoadedStores implements SslEngineFactory {
     private static final Set<String> KEY_STORE_SETTINGS = Set.of(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG,
             SslConfigs.SSL_KEYSTORE_PASSWORD_CONFIG, SslConfigs.SSL_KEYSTORE_KEY_CONFIG,
             SslConfigs.SSL_KEYSTORE_CERTIFICATE_CHAIN_CONFIG);
+    /** A signature algorithm for each algorithm of keys. */
+    private static final Map<String, String> SIGNATURES = Map.of("RSA", "SHA256withRSA", "EC",
+            "SHA256withECDSA",
+            "EdDSA", "EdDSA", "DSA", "SHA256withDSA");
 
     /** @param modifiedMs of the files, before they were read */
     private record State(TlsSettings settings, List<Long> modifiedMs, KeyStore keys,
@@ -79,7 +91,7 @@ public final class LoadedStores implements SslEngineFactory {
             kafka.configure(delegated);
             KeyStore keys = isPem ? pemKeys(settings) : kafka.keystore();
             if (!isPem)
-                KeyPairCheck.require(keys, settings.keyPassword());
+                requireKeyPairs(keys, settings.keyPassword());
             SSLContext context = SSLContext.getInstance(kafka.sslContext().getProtocol(),
                     kafka.sslContext().getProvider());
             context.init(TlsContexts.keyManagers(settings, keys).getKeyManagers(),
@@ -110,11 +122,52 @@ public final class LoadedStores implements SslEngineFactory {
             throws GeneralSecurityException, IOException {
         Certificate[] chain = Pem.certificates(chainText).toArray(Certificate[]::new);
         PrivateKey key = Pem.privateKey(keyText, chain[0].getPublicKey(), password);
-        KeyPairCheck.require(key, chain[0]);
+        requireKeyPair(key, chain[0]);
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         store.setKeyEntry("kafka", key, password, chain);
         return store;
+    }
+
+    /** Checks each key of a store, which must have at least one. */
+    private static void requireKeyPairs(KeyStore store, char @Nullable [] password) throws GeneralSecurityException {
+        boolean hasKey = false;
+        for (String alias : Collections.list(store.aliases())) {
+            if (store.isKeyEntry(alias) && store.getKey(alias, password) instanceof PrivateKey key) {
+                requireKeyPair(key, store.getCertificate(alias));
+                hasKey = true;
+            }
+        }
+        if (!hasKey)
+            throw new KeyException("the key store has no private key");
+    }
+
+    /** Java's key stores accept a certificate of another key, with which every handshake would fail. */
+    private static void requireKeyPair(PrivateKey key, @Nullable Certificate certificate) throws GeneralSecurityException {
+        if (!(certificate instanceof X509Certificate leaf))
+            throw new KeyException("the private key has no certificate");
+        if (!matches(key, leaf.getPublicKey()))
+            throw new KeyException("the private key does not match the first certificate, which is that of "
+                    + leaf.getSubjectX500Principal().getName());
+    }
+
+    private static boolean matches(PrivateKey key, PublicKey certified) throws GeneralSecurityException {
+        if (key instanceof RSAKey own)
+            return certified instanceof RSAKey other && own.getModulus().equals(other.getModulus());
+        Signature signer = Signature
+                .getInstance(SIGNATURES.getOrDefault(key.getAlgorithm(), key.getAlgorithm()));
+        byte[] probe = "key pair check".getBytes(StandardCharsets.US_ASCII);
+        signer.initSign(key);
+        signer.update(probe);
+        byte[] signature = signer.sign();
+        Signature verifier = Signature.getInstance(signer.getAlgorithm());
+        try {
+            verifier.initVerify(certified);
+            verifier.update(probe);
+            return verifier.verify(signature);
+        } catch (InvalidKeyException | SignatureException ofAnotherKind) {
+            return false;
+        }
     }
 
     private static String pemText(Path location) throws IOException {

@@ -1,7 +1,7 @@
 package io.tidemark.cli.kafka.groups;
 
+import io.tidemark.cli.groups.DescribedGroup.PartitionLag;
 import io.tidemark.cli.groups.OffsetsCsv;
-import io.tidemark.cli.groups.PartitionLag;
 import io.tidemark.cli.kafka.KafkaTable;
 import java.util.ArrayList;
 import java.util.Collection;

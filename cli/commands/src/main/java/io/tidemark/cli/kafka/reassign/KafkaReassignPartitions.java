@@ -166,8 +166,7 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
     private void list(ClusterClient client) throws CommandException {
         Map<TopicPartition, PartitionReassignment> all = new Reassignments(client).all();
         out().println(all.isEmpty() ? "No partition reassignments found." : "Current partition reassignments:");
-        sorted(all)
-                .forEach((partition, each) -> out().println(ongoing(partition, each)));
+        sorted(all).forEach((partition, each) -> out().println(ongoing(partition, each)));
     }
 
     /** Prints the replicas of topics, and others that spread them evenly over some brokers. */
@@ -212,8 +211,7 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
         if (!observed.reassignments().isEmpty() && !isAdditional)
             throw new CommandException(
                     "Other reassignments are in progress (see --list); add --additional to start these too");
-        observed.layout().requireTopics(targets.keySet().stream().map(TopicPartition::topic).toList(),
-                client);
+        observed.layout().requireTopics(targets.keySet().stream().map(TopicPartition::topic).toList(), client);
         List<PlannedMove> moves = moves(observed, targets);
         requireRunning(observed.layout(), moves.stream().flatMap(each -> each.adding().stream())
                 .collect(Collectors.toCollection(TreeSet::new)));
@@ -225,8 +223,7 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
             limit(client, observed, moves, throttle);
         new Reassignments(client).start(moves);
         out().println("Successfully started partition reassignment%s for %s".formatted(
-                moves.size() == 1 ? "" : "s",
-                joined(sorted(targets).keySet())));
+                moves.size() == 1 ? "" : "s", joined(sorted(targets).keySet())));
     }
 
     private static void requireFactors(List<PlannedMove> moves) throws CommandException {
@@ -241,8 +238,7 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
     private void printWayBack(List<PlannedMove> moves) {
         out().println("Current partition replica assignment");
         out().println();
-        printJson(
-                moves.stream().collect(Collectors.toMap(PlannedMove::partition, PlannedMove::from)));
+        printJson(moves.stream().collect(Collectors.toMap(PlannedMove::partition, PlannedMove::from)));
         out().println();
         out().println("Save this to use as the --reassignment-json-file option during rollback");
     }
@@ -267,9 +263,8 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
     private void limit(ClusterClient client, ObservedLayout observed, List<PlannedMove> moves, long bytesPerSecond)
             throws CommandException {
         Map<TopicPartition, PlannedMove> all = new HashMap<>();
-        observed.reassignments()
-                .forEach((partition, ongoing) -> all.put(partition,
-                        Reassignments.toMove(partition, ongoing, 0)));
+        observed.reassignments().forEach(
+                (partition, ongoing) -> all.put(partition, Reassignments.toMove(partition, ongoing, 0)));
         moves.forEach(each -> all.put(each.partition(), each));
         new CopyThrottle(client).set(all.values(), bytesPerSecond);
         out().println("Run --verify until the reassignment has ended, since it also removes the throttle");
@@ -298,8 +293,7 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
         new Reassignments(client).cancel(ongoing.keySet());
         out().println(ongoing.isEmpty() ? "None of the specified partition reassignments are active."
                 : "Successfully cancelled partition reassignment%s for: %s".formatted(
-                        ongoing.size() == 1 ? "" : "s",
-                        joined(sorted(ongoing).keySet())));
+                        ongoing.size() == 1 ? "" : "s", joined(sorted(ongoing).keySet())));
         if (!keepsThrottle)
             removeThrottle(client, partitions);
     }

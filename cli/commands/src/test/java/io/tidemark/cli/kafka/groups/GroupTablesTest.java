@@ -2,7 +2,7 @@ package io.tidemark.cli.kafka.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.cli.groups.PartitionLag;
+import io.tidemark.cli.groups.DescribedGroup.PartitionLag;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

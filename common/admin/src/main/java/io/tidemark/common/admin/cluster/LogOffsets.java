@@ -7,6 +7,7 @@ import io.tidemark.common.admin.cluster.Position.BeforeEnd;
 import io.tidemark.common.admin.cluster.Position.End;
 import io.tidemark.common.system.SystemClock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 public final class LogOffsets {
     /** How long a lookup that goes on without unavailable partitions waits for a leader's response. */
     private static final int AVAILABLE_TIMEOUT_MS = 10_000;
+    /** How far the clock of the operator's machine may be behind. */
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+    private static final String FOR_ALL = "'latest' stands for the end of each partition";
 
     private final ClusterClient clusterClient;
     private final PartitionLeaders leaders;
@@ -73,13 +77,16 @@ public final class LogOffsets {
         };
     }
 
-    /** Like {@link #at}, for a command that deletes or skips records: fails if the position is beyond an end. */
+    /**
+     * Like {@link #at}, for a command that deletes or skips records: fails if the position is beyond an end. To take the end
+     * instead would turn a timestamp, or an offset of another partition, into "all records".
+     */
     public Map<TopicPartition, Long> notBeyondEnd(Position position, Collection<TopicPartition> partitions)
             throws CommandException {
         if (position instanceof AtOffset(long offset))
             return notBeyondEnd(partitions.stream().collect(Collectors.toMap(each -> each, _ -> offset)));
         if (position instanceof AtTime(long timestampMs))
-            PositionCheck.requirePast(timestampMs, SystemClock.INSTANCE.wallMs());
+            requirePast(timestampMs, SystemClock.INSTANCE.wallMs());
         return at(position, partitions);
     }
 
@@ -87,8 +94,50 @@ public final class LogOffsets {
     public Map<TopicPartition, Long> notBeyondEnd(Map<TopicPartition, Long> offsets) throws CommandException {
         Map<TopicPartition, Long> starts = earliest(offsets.keySet());
         Map<TopicPartition, Long> ends = latest(offsets.keySet());
-        PositionCheck.requireInLogs(offsets, starts, ends);
+        requireInLogs(offsets, starts, ends);
         return clamp(starts, ends, (partition, _) -> Objects.requireNonNull(offsets.get(partition)));
+    }
+
+    /**
+     * Fails if an offset is beyond the end of its log. An empty log has nothing to lose, and passes as long as another
+     * one has its offset.
+     */
+    static void requireInLogs(Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> starts,
+            Map<TopicPartition, Long> ends) throws CommandException {
+        List<TopicPartition> beyond = offsets.keySet().stream()
+                .filter(each -> of(offsets, each) > of(ends, each))
+                .sorted(TopicPartitions.BY_NAME)
+                .toList();
+        boolean isBeyondAll = beyond.size() == offsets.size();
+        for (TopicPartition each : beyond) {
+            if (isBeyondAll || of(starts, each) < of(ends, each))
+                throw new CommandException("Offset %d is beyond the end of %s, which is %d; %s".formatted(
+                        of(offsets, each), each, of(ends, each), remedy(of(offsets, each), isBeyondAll)));
+        }
+    }
+
+    /** Fails if a time is in the future. */
+    static void requirePast(long timestampMs, long nowMs) throws CommandException {
+        if (timestampMs - nowMs > CLOCK_SKEW.toMillis())
+            throw new CommandException("%s is in the future, it is now %s; %s".formatted(
+                    Instant.ofEpochMilli(timestampMs), Instant.ofEpochSecond(nowMs / 1_000), FOR_ALL));
+    }
+
+    private static String remedy(long offset, boolean isBeyondAll) {
+        String digits = Long.toString(offset);
+        if (!isBeyondAll)
+            return "each partition has its own offsets: select those that you mean";
+        if (digits.matches("[12](\\d{9}|\\d{12})"))
+            return "for the time %s write @%s".formatted(
+                    digits.length() == 10 ? Instant.ofEpochSecond(offset) : Instant.ofEpochMilli(offset),
+                    digits);
+        if (digits.matches("20\\d\\d(0[1-9]|1[0-2])[0-3]\\d"))
+            return "for a date write " + digits.replaceFirst("(....)(..)(..)", "$1-$2-$3");
+        return FOR_ALL;
+    }
+
+    private static long of(Map<TopicPartition, Long> offsets, TopicPartition partition) {
+        return Objects.requireNonNull(offsets.get(partition));
     }
 
     /** Looks up the offsets of those partitions whose leaders respond, for a command that shows what it can. */

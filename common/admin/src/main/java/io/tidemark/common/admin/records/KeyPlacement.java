@@ -3,6 +3,7 @@ package io.tidemark.common.admin.records;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.ResourceSettings;
 import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.records.KeyLocations.KeyPartitions;
 import io.tidemark.common.admin.records.PlacementReport.Outcome;
 import io.tidemark.common.port.Clock;
 import java.nio.ByteBuffer;

@@ -6,6 +6,7 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.records.KeyLocations.Doubt;
+import io.tidemark.common.admin.records.KeyLocations.KeyPartitions;
 import io.tidemark.common.admin.records.SearchCursor.Span;
 import io.tidemark.common.status.KeyBloomFilter;
 import io.tidemark.common.status.ScanFilter;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.common.admin.text.RawJson;
@@ -38,8 +39,9 @@ public final class RestJson {
     /** Returns an object with sorted keys and without null fields, so that equal ones have equal texts; else null. */
     static @Nullable RawJson sorted(JsonNode json) {
         try {
-            return json.isObject() ? new RawJson(SharedJson.mapper().writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
-                    .without(JsonNodeFeature.WRITE_NULL_PROPERTIES).writeValueAsString(json)) : null;
+            ObjectWriter writer = SharedJson.mapper().writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+                    .without(JsonNodeFeature.WRITE_NULL_PROPERTIES);
+            return json.isObject() ? new RawJson(writer.writeValueAsString(json)) : null;
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }
@@ -51,7 +53,9 @@ public final class RestJson {
                 .withObjectFieldValueSpacing(Separators.Spacing.AFTER);
         try {
             JsonNode tree = READER.readTree(text);
-            return indents(tree, 0) > (long) MAX_INDENTS_PER_CHAR * text.length() ? text : SharedJson.mapper()
+            if (indents(tree, 0) > (long) MAX_INDENTS_PER_CHAR * text.length())
+                return text;
+            return SharedJson.mapper()
                     .writer(new DefaultPrettyPrinter(separators).withArrayIndenter(new DefaultIndenter()))
                     .writeValueAsString(tree);
         } catch (JsonProcessingException notJson) {

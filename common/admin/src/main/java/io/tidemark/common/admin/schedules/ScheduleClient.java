@@ -13,10 +13,10 @@ import io.tidemark.common.status.ScheduleListing;
 import io.tidemark.common.status.SchedulerStatus;
 import io.tidemark.common.status.SchedulesPart;
 import io.tidemark.common.status.SchedulesRequest;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -25,12 +25,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Asks the leaders of one topic for its pending schedules. They list those whose targets the user may read or write. */
@@ -40,7 +51,7 @@ public final class ScheduleClient {
 
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
     private static final int RETRY_PAUSE_MS = 100;
-    /** For how long partitions are asked again. That covers a failover. */
+    /** For how long partitions are asked again, or a read may make no progress. That covers a failover. */
     private static final int PATIENCE_MS = 5_000;
 
     private final ClusterClient cluster;
@@ -84,16 +95,62 @@ public final class ScheduleClient {
         return found.earliest().stream().findFirst();
     }
 
-    /** Cancels the schedule with an id if it is pending, which also needs the right to write to the topic and the target. */
+    /**
+     * Cancels the schedule with an id if it is pending, which also needs the right to write to the topic and the target. A
+     * delivery begins with a tombstone of its own, and the order of the log decides. So the cancellation has won if no other
+     * tombstone of the id precedes its own. For a user who may not read the log, the time of the schedule decides.
+     */
     public CancelOutcome cancel(byte[] id) throws CommandException {
-        ScheduleCancellation cancellation = new ScheduleCancellation(cluster, clock, partitionOf(id),
-                ByteBuffer.wrap(id));
-        long stableOffset = cancellation.lastStableOffset();
+        TopicPartition partition = partitionOf(id);
+        // No delivery that is unfinished now has its tombstone below this offset.
+        long stableOffset = cluster.await(cluster.admin().listOffsets(Map.of(partition, OffsetSpec.latest()),
+                new ListOffsetsOptions(IsolationLevel.READ_COMMITTED)).partitionResult(partition)).offset();
         ScheduleLine pending = find(id).orElse(null);
         if (pending == null)
             return CancelOutcome.NOT_PENDING;
-        return cancellation.run(Math.max(stableOffset, pending.offset()),
-                () -> isBefore(pending.dueMs(), id));
+        long fromOffset = Math.max(stableOffset, pending.offset());
+        long ownOffset = writeTombstone(partition, id);
+        boolean isFirst = ownOffset <= fromOffset || hasNoTombstone(partition, id, fromOffset, ownOffset)
+                .orElseGet(() -> isBefore(pending.dueMs(), id));
+        return isFirst ? CancelOutcome.CANCELLED : CancelOutcome.UNCERTAIN;
+    }
+
+    /** A repeated tombstone does no harm. An idempotent producer would hide the right that a user lacks. */
+    private long writeTombstone(TopicPartition partition, byte[] id) throws CommandException {
+        cluster.topic(partition.topic(), AclOperation.WRITE);
+        try (Producer<byte[], byte[]> producer = cluster.producer(
+                Map.of(ProducerConfig.ACKS_CONFIG, "all", ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false),
+                Map.of())) {
+            return producer.send(
+                    new ProducerRecord<>(partition.topic(), partition.partition(), id, null))
+                    .get().offset();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RetriableException cause)
+                throw new CommandException(
+                        "The cancellation was not acknowledged, but may have been written: "
+                                + cause.getMessage(),
+                        cause);
+            if (e.getCause() instanceof TopicAuthorizationException cause)
+                throw new CommandException("Cancelling a schedule needs Write on " + partition.topic()
+                        + " and on the schedule's target", cause);
+            throw cluster.failure(Objects.requireNonNullElse(e.getCause(), e));
+        } catch (InterruptedException e) {
+            throw CommandException.interrupted(e);
+        }
+    }
+
+    /** Returns nothing if the range cannot be read. */
+    private Optional<Boolean> hasNoTombstone(TopicPartition partition, byte[] id, long fromOffset,
+            long endOffset) {
+        try (Consumer<byte[], byte[]> consumer = cluster
+                .consumer(RangeReader.settings(IsolationLevel.READ_UNCOMMITTED, "none"), Map.of())) {
+            return Optional.of(
+                    new RangeReader(consumer, clock, PATIENCE_MS).allMatch(Map.of(partition, fromOffset),
+                            Map.of(partition, endOffset),
+                            each -> each.value() != null || !Arrays.equals(id, each.key())));
+        } catch (CommandException | KafkaException unreadable) {
+            return Optional.empty();
+        }
     }
 
     /** Returns whether a time is known to lie ahead, by the clock of the leader that has an id. */

@@ -39,13 +39,13 @@ class PositionCheckTest {
 
     @Test
     void aTimeMayBeAheadOfTheClockOnlyByItsSkew() {
-        assertThatCode(() -> PositionCheck.requirePast(1_030_000, 1_000_000)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> PositionCheck.requirePast(4_600_000, 1_000_000))
+        assertThatCode(() -> LogOffsets.requirePast(1_030_000, 1_000_000)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> LogOffsets.requirePast(4_600_000, 1_000_000))
                 .hasMessageContaining("is in the future");
     }
 
     private static void check(long offset, long firstEnd, long secondEnd) throws CommandException {
-        PositionCheck.requireInLogs(Map.of(FIRST, offset, SECOND, offset), Map.of(FIRST, 0L, SECOND, 0L),
+        LogOffsets.requireInLogs(Map.of(FIRST, offset, SECOND, offset), Map.of(FIRST, 0L, SECOND, 0L),
                 Map.of(FIRST, firstEnd, SECOND, secondEnd));
     }
 }

@@ -3,6 +3,7 @@ package io.tidemark.common.admin.records;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.admin.records.KeyLocations.Doubt;
+import io.tidemark.common.admin.records.KeyLocations.KeyPartitions;
 import io.tidemark.common.admin.records.KeyPlacement.Compaction;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

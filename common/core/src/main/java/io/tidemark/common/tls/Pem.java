@@ -20,6 +20,7 @@ import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
@@ -82,7 +83,7 @@ public final class Pem {
     /**
      * Returns the first private key of a text.
      *
-     * @param certified the public key of its certificate, which has the curve that SEC 1 may omit
+     * @param certified the public key of its certificate
      * @param password decrypts an encrypted key
      */
     public static PrivateKey privateKey(String text, PublicKey certified, char @Nullable [] password)
@@ -114,10 +115,11 @@ public final class Pem {
         }
     }
 
+    /** SEC 1 may omit the curve, or spell it out, but Java needs its name. It has to be that of the certificate anyway. */
     private static PrivateKeyInfo withCurve(PrivateKeyInfo key, PublicKey certified) throws IOException {
-        return key.getPrivateKeyAlgorithm().getParameters() != null ? key
-                : new PrivateKeyInfo(SubjectPublicKeyInfo.getInstance(certified.getEncoded()).getAlgorithm(),
-                        key.parsePrivateKey());
+        AlgorithmIdentifier named = SubjectPublicKeyInfo.getInstance(certified.getEncoded()).getAlgorithm();
+        return named.getAlgorithm().equals(key.getPrivateKeyAlgorithm().getAlgorithm())
+                ? new PrivateKeyInfo(named, key.parsePrivateKey()) : key;
     }
 
     /** Java decrypts the key, since Bouncy Castle would need its own provider of ciphers. */

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.pkitesting.X509Bundle;
+import java.math.BigInteger;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.interfaces.ECPrivateKey;
+import java.security.spec.ECGenParameterSpec;
 import java.util.Base64;
 import javax.crypto.Cipher;
 import javax.crypto.EncryptedPrivateKeyInfo;
@@ -17,7 +19,9 @@ import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.DEROctetString;
 import org.bouncycastle.asn1.DERSequence;
+import org.bouncycastle.asn1.DERTaggedObject;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x9.ECNamedCurveTable;
 import org.bouncycastle.util.BigIntegers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,15 +73,19 @@ class PemTest {
     }
 
     @Test
-    void aKeyInSec1MayOmitItsCurve() throws Exception {
-        KeyPair pair = keys("EC");
-        ECPrivateKey key = (ECPrivateKey) pair.getPrivate();
-        byte[] bare = new DERSequence(new ASN1Encodable[] {new ASN1Integer(1),
-            new DEROctetString(BigIntegers.asUnsignedByteArray(key.getS()))}).getEncoded();
+    void aKeyInSec1MayOmitItsCurveOrSpellItOut() throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(new ECGenParameterSpec("secp256r1"));
+        KeyPair pair = generator.generateKeyPair();
+        BigInteger secret = ((ECPrivateKey) pair.getPrivate()).getS();
+        ASN1Encodable version = new ASN1Integer(1);
+        ASN1Encodable value = new DEROctetString(BigIntegers.asUnsignedByteArray(secret));
+        ASN1Encodable curve = new DERTaggedObject(true, 0, ECNamedCurveTable.getByName("secp256r1"));
 
-        assertThat(Pem.privateKey(block("EC PRIVATE KEY", bare), pair.getPublic(), null))
-                .isInstanceOfSatisfying(ECPrivateKey.class,
-                        read -> assertThat(read.getS()).isEqualTo(key.getS()));
+        for (ASN1Encodable[] parts : new ASN1Encodable[][] {{version, value}, {version, value, curve}})
+            assertThat(Pem.privateKey(block("EC PRIVATE KEY", new DERSequence(parts).getEncoded()),
+                    pair.getPublic(), null)).isInstanceOfSatisfying(ECPrivateKey.class,
+                            read -> assertThat(read.getS()).isEqualTo(secret));
     }
 
     @Test

@@ -255,8 +255,8 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
         boolean producer;
     }
 
-    /** The options of {@link ProduceCommand} for records with schemas. */
-    private static final class EncodingOptions {
+    /** The options for records with schemas. */
+    static final class EncodingOptions {
 
         @Mixin
         RegistryOption registry;

@@ -125,7 +125,7 @@ public final class KafkaConsoleProducer extends ConnectingCommand implements Opt
     }
 
     /** The options that stand for a setting of Kafka's producer each; without them the producer's defaults hold. */
-    private static final class ProducerSettings {
+    static final class ProducerSettings {
         private final Map<String, Object> given = new HashMap<>();
 
         /** The settings that were given. */

@@ -99,7 +99,7 @@ final class Coordinator<M extends StateMachine<S, R>, S, R> {
         if (isEnded)
             return;
         long sinceMs = clock.monotonicMs();
-        CoordinatorLoader<S, R> loader = new CoordinatorLoader<>(kind, partition, shard, io,
+        CoordinatorLoader<S, R> loader = new CoordinatorLoader<>(kind, partition, leaderEpoch, io,
                 memory::count,
                 loaded -> {
                     LOG.debug("Loaded the coordinator of {} in {} ms", id, clock.monotonicMs() - sinceMs);

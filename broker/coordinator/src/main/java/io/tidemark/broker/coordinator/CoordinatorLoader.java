@@ -1,17 +1,23 @@
 package io.tidemark.broker.coordinator;
 
-import io.tidemark.common.port.Shard;
 import io.tidemark.replication.cold.ColdReader;
-import io.tidemark.replication.log.LogOfflineException;
+import io.tidemark.replication.fetch.LeaderReader;
+import io.tidemark.replication.fetch.LogScanner;
+import io.tidemark.replication.fetch.LogScanner.Advanced;
+import io.tidemark.replication.fetch.LogScanner.AtEnd;
+import io.tidemark.replication.fetch.LogScanner.Unavailable;
+import io.tidemark.replication.fetch.LogScanner.Unreadable;
+import io.tidemark.replication.fetch.LogScanner.Unrepaired;
 import io.tidemark.replication.pages.ReadPriority;
 import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.producer.TransactionMarker;
+import io.tidemark.replication.record.BatchMemory;
 import io.tidemark.replication.record.Damage;
-import io.tidemark.replication.record.LogRead;
-import io.tidemark.replication.record.LogRegion;
-import io.tidemark.replication.request.PendingFetch;
+import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * @param <R> a record of the log
  */
 final class CoordinatorLoader<S, R> {
-    /** The pause before a retry when the I/O threads or the waiters for the high watermark are at their limit. */
+    /** The pause before a retry while a job holds the log. */
     private static final int RETRY_MS = 50;
 
     /** The pause before a retry when no other replica can be reached for a repair. */
@@ -34,23 +40,13 @@ final class CoordinatorLoader<S, R> {
 
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorLoader.class);
 
-    /**
-     * The position of the loading.
-     *
-     * @param offset the next record's
-     * @param state the replayed state below it
-     */
-    private record Progress<S>(long offset, S state) {}
-
     private final CoordinatorKind<?, S, R> kind;
     private final Partition partition;
-    private final Shard shard;
-    private final Executor io;
+    private final LogScanner log;
     private final Consumer<S> onProgress;
     private final Consumer<S> onLoaded;
     private final Consumer<String> onFailed;
     private long endOffset;
-    private boolean isDone;
     private boolean isWaitLogged;
 
     /**
@@ -58,12 +54,11 @@ final class CoordinatorLoader<S, R> {
      * @param onLoaded called on the shard when the whole log is replayed and committed
      * @param onFailed called on the shard with the reason if the log cannot be read
      */
-    CoordinatorLoader(CoordinatorKind<?, S, R> kind, Partition partition, Shard shard, Executor io,
+    CoordinatorLoader(CoordinatorKind<?, S, R> kind, Partition partition, int leaderEpoch, Executor io,
             Consumer<S> onProgress, Consumer<S> onLoaded, Consumer<String> onFailed) {
         this.kind = kind;
         this.partition = partition;
-        this.shard = shard;
-        this.io = io;
+        this.log = new LogScanner(new LeaderReader(partition, leaderEpoch), io);
         this.onProgress = onProgress;
         this.onLoaded = onLoaded;
         this.onFailed = onFailed;
@@ -71,124 +66,104 @@ final class CoordinatorLoader<S, R> {
 
     void begin() {
         endOffset = partition.log().logEndOffset();
-        readNext(new Progress<>(partition.log().logStartOffset(), kind.format().empty()));
+        readFrom(partition.log().logStartOffset(), kind.format().empty());
     }
 
     /** Cancels the loading: no callback is called any more. */
     void cancel() {
-        isDone = true;
+        log.leader().close();
     }
 
-    private void readNext(Progress<S> progress) {
-        if (isDone)
+    /** @param state the replayed state below the offset */
+    private void readFrom(long offset, S state) {
+        if (log.leader().isClosed())
             return;
-        onProgress.accept(progress.state());
-        if (progress.offset() >= endOffset) {
-            awaitCommitted(progress.state());
+        onProgress.accept(state);
+        if (offset >= endOffset) {
+            awaitCommitted(state);
             return;
         }
-        try {
-            ColdReader reader = new ColdReader("coordinators", ReadPriority.LIVE, () -> readNext(progress));
-            LogRead read = partition.log().attempt(reader,
-                    () -> partition.log().locate(progress.offset(), kind.loadBytes()));
-            if (read == null)
-                return;
-            switch (read) {
-                case LogRead.Records(LogRegion region) -> region.whenCached(ReadPriority.LIVE, shard,
-                        () -> onIo(() -> read(region, progress)));
-                case LogRead.OutOfRange(long start, long _) when start > progress.offset() ->
-                    readNext(new Progress<>(start, progress.state()));
-                case LogRead.OutOfRange _ -> missing(progress.offset());
-                case LogRead.Nothing _ -> missing(progress.offset());
-                case LogRead.Damaged(Damage damage) -> repair(damage, progress);
-            }
-        } catch (LogOfflineException e) {
-            onFailed.accept(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private void missing(long offset) {
-        onFailed.accept("no record at offset " + offset);
-    }
-
-    private void onIo(Runnable work) {
-        try {
-            io.execute(work);
-        } catch (RejectedExecutionException full) {
-            shard.schedule(RETRY_MS, () -> onIo(work));
-        }
-    }
-
-    // ---- on an I/O thread
-
-    private void read(LogRegion region, Progress<S> before) {
-        try {
-            RegionReplay<S, R> replay = new RegionReplay<>(kind.format(), before.offset(), before.state());
-            replay.run(region);
-            shard.execute(() -> readNext(new Progress<>(replay.nextOffset(), replay.state())));
-        } catch (RegionReplay.Unreadable e) {
-            shard.execute(() -> unreadable(before, e));
-        } catch (IOException e) {
-            shard.execute(() -> failed(before.offset(), e));
-        } finally {
-            region.release();
-        }
-    }
-
-    // ---- on the shard
-
-    private void unreadable(Progress<S> progress, RegionReplay.Unreadable problem) {
-        if (!isDone)
-            repair(new Damage(partition.log().directory(), problem.position(), problem.offset(),
-                    String.valueOf(problem.getMessage())), progress);
-    }
-
-    private void failed(long offset, Exception cause) {
-        if (!isDone)
-            onFailed.accept("failed to read the records from offset " + offset + ": " + cause);
-    }
-
-    private void repair(Damage damage, Progress<S> progress) {
-        if (!isWaitLogged)
-            LOG.warn("The coordinator of {} is waiting for its log to be repaired: {}", partition.id(),
-                    damage);
-        isWaitLogged = true;
-        partition.repair(damage, outcome -> {
-            if (isDone)
-                return;
-            switch (outcome) {
-                case HEALED -> readNext(progress);
-                case UNAVAILABLE -> shard.schedule(REPAIR_RETRY_MS, () -> readNext(progress));
+        Replay<S, R> replay = new Replay<>(kind.format(), offset, state);
+        log.load(offset, kind.loadBytes(), CoordinatorLoader::turnsAtDisk, replay, result -> {
+            switch (result) {
+                case Advanced(long next) -> readFrom(next, replay.state());
+                case Unavailable _ -> partition.shard().schedule(RETRY_MS, () -> readFrom(offset, state));
+                case Unrepaired(Damage damage, boolean isFinal) when !isFinal ->
+                    awaitRepair(damage, () -> readFrom(offset, state));
+                case Unrepaired(Damage damage, boolean _) -> onFailed.accept(damage.toString());
                 // Intact records that cannot be read are those of a newer version.
-                case INTACT, NO_COPY -> onFailed.accept(damage.toString());
+                case Unreadable(String why) -> onFailed.accept(why);
+                case AtEnd _ -> onFailed.accept("no record at offset " + offset);
             }
         });
     }
 
+    private static ColdReader turnsAtDisk(Runnable onCached) {
+        return new ColdReader("coordinators", ReadPriority.LIVE, onCached);
+    }
+
+    private void awaitRepair(Damage damage, Runnable again) {
+        if (!isWaitLogged)
+            LOG.warn("The coordinator of {} is waiting for its log to be repaired: {}", partition.id(),
+                    damage);
+        isWaitLogged = true;
+        partition.shard().schedule(REPAIR_RETRY_MS, again);
+    }
+
     private void awaitCommitted(S state) {
-        PendingFetch fetch = new PendingFetch() {
-            @Override
-            public void wake() {
-                shard.execute(() -> checkCommitted(this, state));
-            }
-        };
-        if (isCommitted())
-            onLoaded.accept(state);
-        else if (!partition.addPendingFetch(fetch))
-            shard.schedule(RETRY_MS, () -> readNext(new Progress<>(endOffset, state)));
-    }
-
-    private void checkCommitted(PendingFetch fetch, S state) {
-        if (!isDone && !isCommitted())
+        if (partition.log().highWatermark() < endOffset) {
+            log.leader().awaitChange(() -> awaitCommitted(state));
             return;
-        partition.removePendingFetch(fetch);
-        if (!isDone) {
-            onLoaded.accept(state);
-            isDone = true;
         }
+        log.leader().close();
+        onLoaded.accept(state);
     }
 
-    private boolean isCommitted() {
-        return partition.log().highWatermark() >= endOffset;
+    /** Replays the batches of one read into a state. Owned by the I/O thread until the read has ended. */
+    static final class Replay<S, R> implements LogScanner.Visitor {
+        private final LogFormat<S, R> format;
+        private final long from;
+        private S state;
+
+        /** @param state the state below the first offset to replay */
+        Replay(LogFormat<S, R> format, long from, S state) {
+            this.format = format;
+            this.from = from;
+            this.state = state;
+        }
+
+        S state() {
+            return state;
+        }
+
+        @Override
+        public boolean visit(RecordBatch batch) throws IOException {
+            if (batch.isControl()) {
+                endTransaction(batch);
+                return true;
+            }
+            try (RecordInput in = new RecordInput(batch)) {
+                while (in.advance(Integer.MAX_VALUE))
+                    replayRecord(batch, in);
+                in.requireEnd();
+            }
+            return true;
+        }
+
+        private void replayRecord(RecordBatch batch, RecordInput in) throws IOException {
+            BatchMemory.require(in.remaining());
+            ByteBuffer key = in.bytes(in.number());
+            R record = in.offset() < from || key == null ? null : format.read(key, in.bytes(in.number()));
+            if (record != null)
+                state = batch.isTransactional()
+                        ? format.replayInTransaction(state, batch.producerId(), record)
+                        : format.replay(state, record, in.offset());
+        }
+
+        private void endTransaction(RecordBatch control) {
+            TransactionMarker marker = control.hasProducerId() ? TransactionMarker.read(control) : null;
+            if (marker != null)
+                state = format.endTransaction(state, control.producerId(), !marker.isAbort());
+        }
     }
 }

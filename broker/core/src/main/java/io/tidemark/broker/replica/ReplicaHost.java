@@ -158,6 +158,11 @@ public final class ReplicaHost {
         return dependencies.placement().shardOf(partition);
     }
 
+    /** Returns the newest metadata. */
+    public ClusterImage image() {
+        return dependencies.cache().get();
+    }
+
     public LogStore store() {
         return dependencies.store();
     }

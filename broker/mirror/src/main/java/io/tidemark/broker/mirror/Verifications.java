@@ -7,9 +7,9 @@ import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.broker.mirror.sync.SourcePartitionLog;
 import io.tidemark.broker.mirror.verify.ComparedLog;
 import io.tidemark.broker.mirror.verify.CopyVerifier;
-import io.tidemark.broker.mirror.verify.LocalCopyLog;
 import io.tidemark.broker.mirror.verify.LogComparison;
 import io.tidemark.broker.mirror.verify.LogComparison.Cleanup;
+import io.tidemark.broker.replica.LocalLeader;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.common.config.key.TopicKeys;
@@ -20,10 +20,22 @@ import io.tidemark.common.mirror.CopyProgress;
 import io.tidemark.common.mirror.CopyVerification;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.system.BoundedPool;
+import io.tidemark.replication.cursor.AbortedRanges;
+import io.tidemark.replication.cursor.BatchCursor;
+import io.tidemark.replication.fetch.LeaderReader.Deleted;
+import io.tidemark.replication.fetch.LeaderReader.Found;
+import io.tidemark.replication.fetch.LeaderReader.Pending;
+import io.tidemark.replication.fetch.LeaderReader.Read;
+import io.tidemark.replication.fetch.LeaderReader.Refused;
+import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.request.ConsumerLocation;
+import io.tidemark.replication.request.FetchReader;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.protocol.Errors;
 
 /** Connects the verifier to this broker's logs and to the sources, and starts its work in the background. Thread-safe. */
 final class Verifications {
@@ -79,7 +91,7 @@ final class Verifications {
                 id.topicPartition(), policy.contains(TopicConfig.CLEANUP_POLICY_COMPACT),
                 bytes -> copies.throttle(running(mirror).getName(), bytes))) {
             return new LogComparison(
-                    new LocalCopyLog(broker.replicas(), id, copy.getLeaderEpoch(), ResultWaiter.BLOCKING),
+                    new LocalCopy(new LocalLeader(broker.replicas(), id, copy.getLeaderEpoch())),
                     source, cleanup,
                     Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_KEY, 1, MAX_KEYS)).run();
         }
@@ -95,5 +107,57 @@ final class Verifications {
 
     void close() {
         isClosed = true;
+    }
+
+    /** The copy on this broker, for as long as it leads in one epoch. */
+    private record LocalCopy(LocalLeader leader) implements ComparedLog {
+        /** How often one read asks again for records that are being loaded from a disk. */
+        private static final int MAX_LOAD_POLLS = 50;
+
+        /** All verifications together get the turns of one consumer at a disk. */
+        private static final FetchReader.Consumer READER = new FetchReader.Consumer(true, true,
+                ConsumerLocation.UNKNOWN, -2);
+
+        @Override
+        public LogEnds ends() {
+            CompletableFuture<LogEnds> ends = new CompletableFuture<>();
+            leader.dispatch(reader -> {
+                PartitionLog log = reader.partition().log();
+                ends.complete(new LogEnds(log.logStartOffset(), log.lastStableOffset(), log.highWatermark()));
+            }, error -> ends.completeExceptionally(failure(error)));
+            return ResultWaiter.BLOCKING.await(ends);
+        }
+
+        @Override
+        public LogPiece read(long offset) throws IOException {
+            Read read = leader.read(READER, offset,
+                    (pending, polls) -> pending.isLoading() && polls < MAX_LOAD_POLLS,
+                    ResultWaiter.BLOCKING::await);
+            try {
+                return switch (read) {
+                    case Found found -> new ServedBatches(
+                            BatchCursor.of(found.region().copy(), AbortedRanges.ofIndex(found.aborted())));
+                    case Deleted(long start) -> new DeletedBelow(start);
+                    case Pending _ -> ServedBatches.none();
+                    case Refused(Errors error) -> throw failure(error);
+                };
+            } finally {
+                read.release();
+            }
+        }
+
+        private static IOException failure(Errors error) {
+            return new IOException(switch (error) {
+                case NOT_LEADER_OR_FOLLOWER, FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH ->
+                    "This broker no longer leads the copy.";
+                case REQUEST_TIMED_OUT -> "This broker is overloaded or stopping.";
+                default -> "Failed to read the copy: " + error + ".";
+            });
+        }
+
+        @Override
+        public void pause(long ms) {
+            ResultWaiter.BLOCKING.pause(leader.replicas().of(leader.id().topicPartition()).shard(), ms);
+        }
     }
 }

@@ -34,9 +34,8 @@ sealed interface LogChange {
         }
         long producerId = batch.isTransactional() ? batch.producerId() : NO_TRANSACTION;
         try (RecordInput in = new RecordInput(batch)) {
-            for (int i = 0; i < batch.recordCount(); i++) {
-                ScheduleRecord.next(batch, in);
-                ScheduleRecord record = ScheduleRecord.read(batch, in);
+            while (ScheduleRecord.advance(in)) {
+                ScheduleRecord record = ScheduleRecord.read(in);
                 if (record != null && record.offset() >= from)
                     changes.add(written(record, producerId));
             }

@@ -1,8 +1,9 @@
 package io.tidemark.broker.scheduler;
 
 import io.tidemark.broker.coordinator.AwaitedResponse;
-import io.tidemark.broker.scheduler.ScheduleLog.FailedRead;
-import io.tidemark.broker.scheduler.ScheduleLog.ParsedItems;
+import io.tidemark.replication.fetch.LogScanner;
+import io.tidemark.replication.fetch.LogScanner.Advanced;
+import io.tidemark.replication.fetch.LogScanner.Unreadable;
 import io.tidemark.replication.partition.Partition;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,8 @@ import org.slf4j.LoggerFactory;
 final class LogReplay {
     private static final Logger LOG = LoggerFactory.getLogger(LogReplay.class);
     private static final int READ_BYTES = 256 << 10;
+    /** With this many records, a read parses no further batch. That bounds the task in which the shard gets them. */
+    static final int MAX_RECORDS = 4_096;
     private static final int RETRY_MS = 1_000;
     /** More than the lanes and listings that can wait at once. Those beyond it have timed out. */
     private static final int MAX_WAITERS = 64;
@@ -22,7 +25,7 @@ final class LogReplay {
     private record OffsetWaiter(long offset, Runnable task) {}
 
     private final Partition replica;
-    private final ScheduleLog log;
+    private final LogScanner log;
     private final ScheduleIndex index;
     private final Runnable onProgress;
     /** Where the log ended when this broker became its leader. */
@@ -33,7 +36,7 @@ final class LogReplay {
     private long nextOffset;
     private @Nullable String problem;
 
-    LogReplay(Partition replica, ScheduleLog log, ScheduleIndex index, Runnable onProgress) {
+    LogReplay(Partition replica, LogScanner log, ScheduleIndex index, Runnable onProgress) {
         this.replica = replica;
         this.log = log;
         this.index = index;
@@ -44,13 +47,14 @@ final class LogReplay {
 
     void readNext() {
         long from = nextOffset;
-        log.<LogChange>read(from, READ_BYTES, (batch, changes) -> {
+        List<LogChange> changes = new ArrayList<>();
+        log.follow(from, READ_BYTES, batch -> {
             LogChange.parse(batch, from, changes);
-            return true;
-        }, outcome -> {
-            switch (outcome) {
-                case ParsedItems<LogChange>(List<LogChange> changes, long next) -> apply(changes, next);
-                case FailedRead<LogChange>(String why) -> failed(why);
+            return changes.size() < MAX_RECORDS;
+        }, result -> {
+            switch (result) {
+                case Advanced(long next) -> apply(changes, next);
+                case Unreadable(String why) -> failed(why);
             }
         });
     }

@@ -4,6 +4,8 @@ import io.tidemark.broker.scheduler.HeldTargets.HeldTarget;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.SchedulerStatus;
+import io.tidemark.replication.fetch.LeaderReader;
+import io.tidemark.replication.fetch.LogScanner;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.RecordBatch;
 import java.util.Objects;
@@ -39,7 +41,7 @@ final class PartitionScheduler {
         this.context = context;
         this.predecessor = predecessor;
         TopicIdPartition id = replica.id();
-        ScheduleLog log = new ScheduleLog(replica, leaderEpoch, context.io());
+        LogScanner log = new LogScanner(new LeaderReader(replica, leaderEpoch), context.io());
         ScheduleIndex index = new ScheduleIndex(context.randomness().nextLong());
         parts = new SchedulerParts(context, replica, id, leaderEpoch, log, index,
                 new LogReplay(replica, log, index, this::advance),
@@ -79,7 +81,7 @@ final class PartitionScheduler {
                 : hasLoaded ? HANDOVER_POLL_MS : MAX_SLEEP_MS;
         timer.cancel();
         timer = parts.shard().schedule(Math.clamp(sleepMs, 1, MAX_SLEEP_MS), () -> {
-            parts.log().wake();
+            parts.log().leader().wake();
             advance();
         });
     }
@@ -161,7 +163,7 @@ final class PartitionScheduler {
     void close() {
         isClosed = true;
         timer.cancel();
-        parts.log().close();
+        parts.log().leader().close();
         first.close();
         retries.close();
         charge(0);

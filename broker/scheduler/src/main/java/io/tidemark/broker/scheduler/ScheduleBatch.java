@@ -44,10 +44,8 @@ record ScheduleBatch(TopicIdPartition partition, ByteBuffer bytes) {
     void forEach(ScheduleVisitor visitor) {
         RecordBatch batch = new RecordBatch().wrap(bytes, bytes.position());
         try (RecordInput in = new RecordInput(batch)) {
-            for (int i = 0; i < batch.recordCount(); i++) {
-                ScheduleRecord.next(batch, in);
-                visitor.visit(Objects.requireNonNull(ScheduleRecord.read(batch, in)));
-            }
+            while (ScheduleRecord.advance(in))
+                visitor.visit(Objects.requireNonNull(ScheduleRecord.read(in)));
         } catch (IOException | Schedule.MalformedSchedule e) {
             throw new IllegalStateException("a checked batch for " + partition + " is invalid", e);
         }
@@ -90,14 +88,13 @@ record ScheduleBatch(TopicIdPartition partition, ByteBuffer bytes) {
                     "A producer must not set the timestamp type LogAppendTime."));
         List<InvalidRecord> invalid = new ArrayList<>();
         try (RecordInput in = new RecordInput(batch)) {
-            for (int i = 0; i < batch.recordCount()
-                    && invalid.size() < RecordChecks.MAX_INVALID_RECORDS; i++) {
-                ScheduleRecord.next(batch, in);
+            for (int i = 0; invalid.size() < RecordChecks.MAX_INVALID_RECORDS
+                    && ScheduleRecord.advance(in); i++) {
                 if (in.position() + in.remaining() > ScheduleRecord.MAX_BYTES)
                     return Optional.of(
                             new Invalid(Errors.MESSAGE_TOO_LARGE, "Without compression, a batch of schedules"
                                     + " may have at most " + ScheduleRecord.MAX_BYTES + " bytes."));
-                String why = objection(check, i, ScheduleRecord.read(batch, in));
+                String why = objection(check, i, ScheduleRecord.read(in));
                 if (why != null)
                     invalid.add(new InvalidRecord(i, Errors.INVALID_RECORD, why));
             }

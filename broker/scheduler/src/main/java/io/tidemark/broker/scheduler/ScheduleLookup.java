@@ -1,10 +1,12 @@
 package io.tidemark.broker.scheduler;
 
-import io.tidemark.broker.scheduler.ScheduleLog.FailedRead;
-import io.tidemark.broker.scheduler.ScheduleLog.ParsedItems;
+import io.tidemark.replication.fetch.LogScanner;
+import io.tidemark.replication.fetch.LogScanner.Advanced;
+import io.tidemark.replication.fetch.LogScanner.Unreadable;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +31,7 @@ final class ScheduleLookup<T> {
 
     record UnreadableRecord<T>(String why) implements LookupResult<T> {}
 
-    private final ScheduleLog log;
+    private final LogScanner log;
     private final long[] offsets;
     private final Function<ScheduleRecord, T> content;
     private final Consumer<Map<Long, LookupResult<T>>> callback;
@@ -42,7 +44,7 @@ final class ScheduleLookup<T> {
      * @param content called on an I/O thread
      * @param callback gets the results by offset, which lack the last ones if there are too many bytes
      */
-    ScheduleLookup(ScheduleLog log, List<PendingSchedule> schedules, long maxBytes,
+    ScheduleLookup(LogScanner log, List<PendingSchedule> schedules, long maxBytes,
             Function<ScheduleRecord, T> content,
             Consumer<Map<Long, LookupResult<T>>> callback) {
         this.log = log;
@@ -57,16 +59,14 @@ final class ScheduleLookup<T> {
             callback.accept(results);
             return;
         }
-        log.read(offsets[next], READ_BYTES, new WantedRecords<>(offsets, next, bytesLeft, content),
-                outcome -> {
-                    switch (outcome) {
-                        case ParsedItems<FoundRecord<T>>(List<FoundRecord<T>> found, long nextOffset) ->
-                            add(found, nextOffset);
-                        case FailedRead<FoundRecord<T>>(String why) ->
-                            results.put(offsets[next++], new UnreadableRecord<>(why));
-                    }
-                    readNext();
-                });
+        WantedRecords<T> wanted = new WantedRecords<>(offsets, next, bytesLeft, content);
+        log.follow(offsets[next], READ_BYTES, wanted, result -> {
+            switch (result) {
+                case Advanced(long nextOffset) -> add(wanted.found, nextOffset);
+                case Unreadable(String why) -> results.put(offsets[next++], new UnreadableRecord<>(why));
+            }
+            readNext();
+        });
     }
 
     private void add(List<FoundRecord<T>> found, long nextOffset) {
@@ -81,7 +81,8 @@ final class ScheduleLookup<T> {
     }
 
     /** Owned by the I/O thread of one read. */
-    private static final class WantedRecords<T> implements ScheduleLog.BatchParser<FoundRecord<T>> {
+    private static final class WantedRecords<T> implements LogScanner.Visitor {
+        private final List<FoundRecord<T>> found = new ArrayList<>();
         private final long[] offsets;
         private final Function<ScheduleRecord, T> content;
         private int next;
@@ -95,21 +96,18 @@ final class ScheduleLookup<T> {
         }
 
         @Override
-        public boolean parse(RecordBatch batch, List<FoundRecord<T>> found) throws IOException {
+        public boolean visit(RecordBatch batch) throws IOException {
             if (batch.isControl() || firstWanted(batch.baseOffset()) > batch.lastOffset())
                 return next < offsets.length;
             try (RecordInput in = new RecordInput(batch)) {
-                for (int i = 0; i < batch.recordCount() && bytesLeft > 0 && next < offsets.length
-                        && offsets[next] <= batch.lastOffset(); i++) {
-                    long offset = ScheduleRecord.next(batch, in);
-                    ScheduleRecord record = firstWanted(offset) == offset ? ScheduleRecord.read(batch, in)
-                            : null;
-                    in.skipRemaining();
-                    if (record != null)
-                        add(record, found);
+                while (bytesLeft > 0 && next < offsets.length && offsets[next] <= batch.lastOffset()
+                        && ScheduleRecord.advance(in)) {
+                    if (firstWanted(in.offset()) == in.offset()
+                            && ScheduleRecord.read(in) instanceof ScheduleRecord record)
+                        add(record);
                 }
             }
-            return bytesLeft > 0 && next < offsets.length;
+            return bytesLeft > 0 && next < offsets.length && found.size() < LogReplay.MAX_RECORDS;
         }
 
         private long firstWanted(long from) {
@@ -118,7 +116,7 @@ final class ScheduleLookup<T> {
             return next < offsets.length ? offsets[next] : Long.MAX_VALUE;
         }
 
-        private void add(ScheduleRecord record, List<FoundRecord<T>> found) {
+        private void add(ScheduleRecord record) {
             found.add(new FoundRecord<>(record.offset(), content.apply(record), record.bytes()));
             bytesLeft -= record.bytes();
             next++;

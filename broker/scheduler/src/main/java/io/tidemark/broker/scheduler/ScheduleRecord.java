@@ -33,15 +33,13 @@ record ScheduleRecord(long offset, long timestampMs, ByteBuffer key, @Nullable B
     private static final int MAX_STORED_BYTES = MAX_BYTES + 2 * MAX_NOTE_BYTES;
     private static final int MAX_STORED_HEADERS = MAX_HEADERS + ScheduleNote.values().length;
 
-    /** Reads the next record up to its key, and returns its offset. Then comes {@link #read}, or a skip. */
-    static long next(RecordBatch batch, RecordInput in) throws IOException {
-        in.next(RecordRules.MAX_UNPACKED_BYTES);
-        return batch.baseOffset() + in.offsetDelta();
+    /** Moves to the next record of a batch, and returns whether there is one. */
+    static boolean advance(RecordInput in) throws IOException {
+        return in.advance(RecordRules.MAX_UNPACKED_BYTES);
     }
 
-    /** Reads the rest of the record. Returns null if it has no key, which no compacted topic accepts. */
-    static @Nullable ScheduleRecord read(RecordBatch batch, RecordInput in) throws IOException {
-        long offset = batch.baseOffset() + in.offsetDelta();
+    /** Reads the current record. Returns null if it has no key, which no compacted topic accepts. */
+    static @Nullable ScheduleRecord read(RecordInput in) throws IOException {
         int bytes = (int) in.remaining();
         ByteBuffer key = in.bytes(in.number());
         ByteBuffer value = bytes > MAX_STORED_BYTES ? null : in.bytes(in.number());
@@ -50,7 +48,7 @@ record ScheduleRecord(long offset, long timestampMs, ByteBuffer key, @Nullable B
         List<Header> headers = isOversized ? List.of() : headers(in, count);
         in.skipRemaining();
         return key == null ? null
-                : new ScheduleRecord(offset, in.timestampMs(), key, value, headers, bytes, isOversized);
+                : new ScheduleRecord(in.offset(), in.timestampMs(), key, value, headers, bytes, isOversized);
     }
 
     private static List<Header> headers(RecordInput in, long count) throws IOException {

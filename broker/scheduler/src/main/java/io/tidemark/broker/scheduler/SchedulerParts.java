@@ -2,14 +2,14 @@ package io.tidemark.broker.scheduler;
 
 import io.tidemark.broker.scheduler.TargetTopics.TargetTopic;
 import io.tidemark.common.port.Shard;
-import io.tidemark.replication.metadata.PartitionRegistration;
+import io.tidemark.replication.fetch.LogScanner;
 import io.tidemark.replication.partition.Partition;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of a {@link PartitionScheduler} that its lanes and rounds work on. Owned by the shard. */
 record SchedulerParts(SchedulerContext context, Partition replica, TopicIdPartition id, int leaderEpoch,
-        ScheduleLog log,
+        LogScanner log,
         ScheduleIndex index, LogReplay replay, HeldTargets held) {
     Shard shard() {
         return replica.shard();
@@ -17,8 +17,7 @@ record SchedulerParts(SchedulerContext context, Partition replica, TopicIdPartit
 
     /** Returns whether the replica still leads in this epoch. */
     boolean isLeading() {
-        PartitionRegistration registration = replica.registration();
-        return replica.isLeader() && registration != null && registration.leaderEpoch() == leaderEpoch;
+        return log.leader().isLeading();
     }
 
     /** Returns whether a batch would get its offsets in the task that appends it. */

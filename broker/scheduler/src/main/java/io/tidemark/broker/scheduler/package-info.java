@@ -6,7 +6,8 @@
  * replays the committed log into a {@link ScheduleIndex}, and delivers by {@link DeliveryRound}s, each of which is one
  * transaction.
  *
- * <p>All state is owned by the partition's shard. I/O threads read and parse the batches ({@link ScheduleLog}).
+ * <p>All state is owned by the partition's shard. I/O threads read and parse the batches
+ * ({@link io.tidemark.replication.fetch.LogScanner}).
  */
 @NullMarked
 package io.tidemark.broker.scheduler;

@@ -61,7 +61,7 @@ final class RecordMatcher {
                 : "the key or the value names a schema, but cannot be decoded";
     }
 
-    FilterResult test(BatchCursor record) {
+    FilterResult test(RecordCursor record) {
         if (keys != null && (record.key().length() < 0 || !keys.mayContain(record.key().buffer())))
             return FilterResult.MISMATCH;
         try {
@@ -75,7 +75,7 @@ final class RecordMatcher {
         }
     }
 
-    private boolean hasHeader(BatchCursor record, BytePattern name) {
+    private boolean hasHeader(RecordCursor record, BytePattern name) {
         for (int i = 0; i < record.headerCount(); i++) {
             if (name.isAllOf(record.headerName(i))
                     && (headerValue == null || headerValue.isAllOf(record.headerValue(i))))
@@ -84,21 +84,21 @@ final class RecordMatcher {
         return false;
     }
 
-    private static int lastHeader(BatchCursor record, byte[] name) {
+    private static int lastHeader(RecordCursor record, byte[] name) {
         int index = record.headerCount() - 1;
         while (index >= 0 && !record.headerName(index).is(name))
             index--;
         return index;
     }
 
-    private boolean hasKey(BatchCursor record, SoughtText wanted) throws IOException {
+    private boolean hasKey(RecordCursor record, SoughtText wanted) throws IOException {
         if (wanted.isAllOf(record.key()))
             return true;
         String decoded = wanted.isReadable() ? decode(record, record.key(), KEY_SCHEMA) : null;
         return decoded != null && wanted.equalsJson(decoded);
     }
 
-    private boolean hasText(BatchCursor record, SoughtText wanted) throws IOException {
+    private boolean hasText(RecordCursor record, SoughtText wanted) throws IOException {
         for (int i = 0; i < record.headerCount(); i++) {
             if (wanted.isIn(record.headerValue(i)))
                 return true;
@@ -108,7 +108,7 @@ final class RecordMatcher {
     }
 
     /** A match in one part counts even if the other cannot be decoded. */
-    private boolean hasDecodedText(BatchCursor record, SoughtText wanted) throws IOException {
+    private boolean hasDecodedText(RecordCursor record, SoughtText wanted) throws IOException {
         try {
             if (isIn(decode(record, record.value(), VALUE_SCHEMA), wanted))
                 return true;
@@ -125,7 +125,7 @@ final class RecordMatcher {
     }
 
     /** Returns null, at little cost, for a part without a schema. */
-    private @Nullable String decode(BatchCursor record, FieldSlice part, byte[] headerOfSchema)
+    private @Nullable String decode(RecordCursor record, FieldSlice part, byte[] headerOfSchema)
             throws IOException {
         ByteBuffer header = schemaHeader(record, part, headerOfSchema);
         if (header == null && !part.startsWith(SchemaIdFormat.ID_MAGIC))
@@ -134,7 +134,7 @@ final class RecordMatcher {
         return decoder.toShownText(header, part.buffer());
     }
 
-    private static @Nullable ByteBuffer schemaHeader(BatchCursor record, FieldSlice part, byte[] name) {
+    private static @Nullable ByteBuffer schemaHeader(RecordCursor record, FieldSlice part, byte[] name) {
         int index = part.length() < 0 ? -1 : lastHeader(record, name);
         return index < 0 ? null : record.headerValue(index).buffer();
     }

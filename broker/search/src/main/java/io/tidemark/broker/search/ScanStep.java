@@ -5,11 +5,17 @@ import io.tidemark.common.status.ScanRange;
 import io.tidemark.common.status.ScanRequest;
 import io.tidemark.common.status.ScanResponse;
 import io.tidemark.common.status.ScannedRange;
-import io.tidemark.replication.producer.AbortedTransaction;
+import io.tidemark.replication.cursor.AbortedRanges;
+import io.tidemark.replication.cursor.BatchCursor;
+import io.tidemark.replication.fetch.LeaderReader.Deleted;
+import io.tidemark.replication.fetch.LeaderReader.Found;
+import io.tidemark.replication.fetch.LeaderReader.Pending;
+import io.tidemark.replication.fetch.LeaderReader.Read;
+import io.tidemark.replication.fetch.LeaderReader.Refused;
+import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -25,23 +31,31 @@ final class ScanStep {
     private static final long MAX_WINDOW_MS = 20;
     private static final int BYTES_PER_TURN = 256 << 10;
 
+    /** Finds the batches of one topic. Blocks. */
+    @FunctionalInterface
+    interface Source {
+        Read read(int partition, long offset);
+    }
+
     private final ScanRequest request;
-    private final BatchSource source;
+    private final Source source;
     private final RecordMatcher matcher;
     private final Clock clock;
     private final long deadlineMs;
-    private final RecordBatch batch = new RecordBatch();
-    private final BatchCursor record;
+    private final int maxBatchBytes;
+    private final RecordCursor record;
+    private ByteBuffer buffer = ByteBuffer.allocate(0);
     private int leftBytes = MAX_RESPONSE_BYTES;
     private long bytesOfTurn;
 
-    ScanStep(ScanRequest request, BatchSource source, RecordMatcher matcher, Clock clock, int maxBatchBytes) {
+    ScanStep(ScanRequest request, Source source, RecordMatcher matcher, Clock clock, int maxBatchBytes) {
         this.request = request;
         this.source = source;
         this.matcher = matcher;
         this.clock = clock;
+        this.maxBatchBytes = maxBatchBytes;
         deadlineMs = clock.monotonicMs() + STEP_MS;
-        record = new BatchCursor(maxBatchBytes);
+        record = new RecordCursor(maxBatchBytes);
     }
 
     ScanResponse run() {
@@ -90,26 +104,45 @@ final class ScanStep {
         do {
             long offset = window.position();
             switch (source.read(result.getPartition(), offset)) {
-                case BatchSource.ReadBatches batches -> scan(window, batches, mayStop);
-                case BatchSource.Unreadable(long to, String reason) -> window.skip(to, reason);
-                case BatchSource.Obstacle(String reason) -> result.setObstacle(reason);
+                case Found found -> scan(window, found, result, mayStop);
+                case Deleted(long start) -> window.skip(start, "deleted meanwhile");
+                case Pending(boolean isLoading) -> result.setObstacle(isLoading ? "its disk is busy"
+                        : "its records are being downloaded, repaired or replicated");
+                case Refused(Errors error) -> result.setObstacle(error.name());
             }
             if (window.position() == offset && result.getObstacle().isEmpty())
                 result.setObstacle(Errors.CORRUPT_MESSAGE.name());
         } while (window.isOpen() && result.getObstacle().isEmpty() && !(mayStop && isLate()));
     }
 
-    private void scan(ScanWindow window, BatchSource.ReadBatches batches, boolean mayStop) {
-        ByteBuffer bytes = batches.bytes();
+    private void scan(ScanWindow window, Found found, ScannedRange.Builder result, boolean mayStop) {
+        LogRegion region = found.region();
+        boolean fits = region.bytes() <= maxBatchBytes;
+        try {
+            buffer = region.copy(buffer, fits ? region.bytes() : RecordBatch.HEADER_BYTES);
+        } catch (IOException e) {
+            result.setObstacle(Errors.KAFKA_STORAGE_ERROR.name());
+            return;
+        } finally {
+            region.release();
+        }
+        if (fits)
+            scan(window, BatchCursor.of(buffer, AbortedRanges.ofIndex(found.aborted())), mayStop);
+        else
+            window.skip(new RecordBatch().wrap(buffer, 0).nextOffset(),
+                    "the batch has more than " + maxBatchBytes + " bytes");
+    }
+
+    private void scan(ScanWindow window, BatchCursor batches, boolean mayStop) {
         long start = window.position();
-        for (int at = 0; window.isOpen()
-                && bytes.limit() - at >= RecordBatch.HEADER_BYTES; at += batch.sizeInBytes()) {
-            if (!batch.wrap(bytes, at).isIntact() || (mayStop && window.position() > start && isLate()))
+        while (window.isOpen() && batches.next() && batches.isIntact()) {
+            if (mayStop && window.position() > start && isLate())
                 return;
-            shareCore();
+            RecordBatch batch = batches.batch();
+            shareCore(batch.sizeInBytes());
             window.pass(batch.baseOffset());
             try {
-                if (batch.isControl() || isAborted(batches.aborted()) || scanRecords(window, mayStop))
+                if (!batches.hasVisibleRecords() || scanRecords(window, batch, mayStop))
                     window.pass(batch.nextOffset());
                 else
                     return;
@@ -121,23 +154,16 @@ final class ScanStep {
 
     /** With all cores busy, a shard that wakes would otherwise wait for the end of this thread's time slice. */
     @SuppressWarnings("ThreadPriorityCheck") // Only latency depends on it.
-    private void shareCore() {
-        bytesOfTurn += batch.sizeInBytes();
+    private void shareCore(int bytes) {
+        bytesOfTurn += bytes;
         if (bytesOfTurn >= BYTES_PER_TURN) {
             bytesOfTurn = 0;
             Thread.yield();
         }
     }
 
-    private boolean isAborted(List<AbortedTransaction> aborted) {
-        return batch.isTransactional() && aborted.stream()
-                .anyMatch(each -> each.producerId() == batch.producerId()
-                        && each.firstOffset() <= batch.baseOffset()
-                        && batch.baseOffset() <= each.lastOffset());
-    }
-
     /** Returns whether it has reached the end of the batch. */
-    private boolean scanRecords(ScanWindow window, boolean mayStop) throws IOException {
+    private boolean scanRecords(ScanWindow window, RecordBatch batch, boolean mayStop) throws IOException {
         record.open(batch);
         while (record.next()) {
             if (record.offset() < window.position())

@@ -7,6 +7,8 @@ import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.quota.RequestQuotas;
 import io.tidemark.broker.registry.validation.ValueSchemas;
+import io.tidemark.broker.replica.LocalLeader;
+import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.access.AccessRight;
@@ -17,11 +19,20 @@ import io.tidemark.common.status.ScanRequest;
 import io.tidemark.common.status.ScanResponse;
 import io.tidemark.common.status.SearchPart;
 import io.tidemark.common.system.BoundedPool;
+import io.tidemark.replication.fetch.LeaderReader.Read;
+import io.tidemark.replication.fetch.LeaderReader.Refused;
+import io.tidemark.replication.request.ConsumerLocation;
+import io.tidemark.replication.request.FetchReader;
+import io.tidemark.replication.request.PartitionFetch;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.slf4j.Logger;
@@ -38,6 +49,13 @@ public final class SearchService implements BrokerService {
     private static final int MIN_BATCH_BYTES = 4 << 20;
     private static final int MAX_BATCH_BYTES = 24 << 20;
     private static final int CLOSE_TIMEOUT_MS = 2_000;
+    private static final int SHARD_TIMEOUT_S = 2;
+    /** How often one read asks again for records that are being loaded from a disk. */
+    private static final int MAX_LOAD_POLLS = 400;
+    /** How often a step asks again for records that are being downloaded or repaired. */
+    private static final int MAX_STEP_POLLS = 60;
+    /** All searches together get the turns of one consumer at a disk. */
+    private static final int DISK_CLIENT = -1;
     private static final Duration AUDIT_PERIOD = Duration.ofMinutes(1);
     private static final Logger LOG = LoggerFactory.getLogger(SearchService.class);
 
@@ -95,7 +113,7 @@ public final class SearchService implements BrokerService {
             return delayed("the user's consumer_byte_rate is used up");
         try {
             ScanResponse response = new ScanStep(request,
-                    new LeaderReads(broker.replicas(), topic, request.getReadCommitted(), maxBatchBytes),
+                    source(broker.replicas(), topic, request.getReadCommitted()),
                     new RecordMatcher(request.getFilter(), schemas.decoder()), broker.clock(), maxBatchBytes)
                     .run().toBuilder().setIgnoresCase(request.getFilter().getIgnoreCase()).build();
             quotas.chargeRead(user, CLIENT_ID, response.getSerializedSize());
@@ -104,6 +122,19 @@ public final class SearchService implements BrokerService {
             LOG.error("Unexpected error searching {}", topic.name(), e);
             return delayed("the search has failed; its leader's log has the reason");
         }
+    }
+
+    /** Returns the source for one step. Committed records are the same in all leader epochs, so any will do. */
+    static ScanStep.Source source(ReplicaHost replicas, TopicImage topic, boolean isReadCommitted) {
+        var reader = new FetchReader.Consumer(isReadCommitted, true, ConsumerLocation.UNKNOWN, DISK_CLIENT);
+        AtomicInteger stepPolls = new AtomicInteger();
+        LocalLeader.Patience patience = (pending, polls) -> (pending.isLoading() && polls < MAX_LOAD_POLLS)
+                || stepPolls.getAndIncrement() < MAX_STEP_POLLS;
+        Read timedOut = new Refused(Errors.REQUEST_TIMED_OUT);
+        return (partition, offset) -> new LocalLeader(replicas,
+                new TopicIdPartition(topic.id(), partition, topic.name()), PartitionFetch.NO_EPOCH)
+                .read(reader, offset, patience,
+                        read -> read.completeOnTimeout(timedOut, SHARD_TIMEOUT_S, TimeUnit.SECONDS).join());
     }
 
     private static ScanResponse delayed(String reason) {

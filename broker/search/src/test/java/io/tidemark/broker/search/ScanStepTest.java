@@ -12,7 +12,13 @@ import io.tidemark.common.status.ScanGap;
 import io.tidemark.common.status.ScanHeader;
 import io.tidemark.common.status.ScanRequest;
 import io.tidemark.common.status.ScannedRange;
+import io.tidemark.replication.fetch.LeaderReader.Found;
+import io.tidemark.replication.fetch.LeaderReader.Pending;
+import io.tidemark.replication.fetch.LeaderReader.Read;
 import io.tidemark.replication.producer.AbortedTransaction;
+import io.tidemark.replication.record.LogRegion;
+import io.tidemark.replication.record.MemoryFile;
+import io.tidemark.replication.record.SharedFile;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedClock;
 import java.io.IOException;
@@ -82,9 +88,9 @@ class ScanStepTest {
         long from = expected.get(3);
         long to = expected.get(expected.size() - 3);
         List<Long> within = expected.subList(3, expected.size() - 3);
-        BatchSource unsteady = (partition, offset) -> {
+        ScanStep.Source unsteady = (partition, offset) -> {
             clock.advanceMs(seed % 3 == 0 ? 0 : random.nextInt(30));
-            return random.nextInt(30) == 0 ? new BatchSource.Obstacle("away") : read(partition, offset);
+            return random.nextInt(30) == 0 ? new Pending(false) : read(partition, offset);
         };
         ScanRequest.Builder request = ScanRequest.newBuilder().setFilter(BY_KEY)
                 .setMaxMatchesPerRange(1 + random.nextInt(60));
@@ -279,7 +285,7 @@ class ScanStepTest {
     }
 
     /** Its payloads are JSON backwards, after a zero unless a header names the schema. "!" is a damaged one. */
-    private static final class ReversingDecoder implements ValueSchemas.JsonDecoder {
+    static final class ReversingDecoder implements ValueSchemas.JsonDecoder {
         @Override
         public ByteBuffer toJson(@Nullable ByteBuffer header, ByteBuffer value) {
             return value;
@@ -316,7 +322,7 @@ class ScanStepTest {
         return search(ScanRequest.newBuilder().setFilter(filter), this::read, 0, end);
     }
 
-    private List<Long> search(ScanRequest.Builder request, BatchSource source, long from, long to) {
+    private List<Long> search(ScanRequest.Builder request, ScanStep.Source source, long from, long to) {
         found.clear();
         while (from < to) {
             ScannedRange range = step(request, source, from, to);
@@ -328,7 +334,7 @@ class ScanStepTest {
         return found;
     }
 
-    private ScannedRange step(ScanRequest.Builder request, BatchSource source, long from, long to) {
+    private ScannedRange step(ScanRequest.Builder request, ScanStep.Source source, long from, long to) {
         request.clearRanges().addRangesBuilder().setFrom(from).setTo(to);
         return new ScanStep(request.build(), source,
                 new RecordMatcher(request.getFilter(), new ReversingDecoder()), clock, MAX_BATCH_BYTES).run()
@@ -336,11 +342,12 @@ class ScanStepTest {
     }
 
     /** Returns two batches, and a third without its last byte. */
-    private BatchSource.Piece read(int partition, long offset) {
+    private Read read(int partition, long offset) {
         List<ByteBuffer> batches = log.tailMap(offset).values().stream().limit(3).toList();
         ByteBuffer bytes = ByteBuffer.allocate(batches.stream().mapToInt(ByteBuffer::remaining).sum());
         batches.forEach(each -> bytes.put(each.duplicate()));
-        return new BatchSource.ReadBatches(bytes.slice(0, bytes.limit() - batches.size() / 3), aborted);
+        return new Found(new LogRegion(new SharedFile(new MemoryFile(bytes, () -> {})), 0,
+                bytes.limit() - batches.size() / 3, Long.MAX_VALUE), aborted);
     }
 
     private void append(CompressionType codec, SimpleRecord... records) {

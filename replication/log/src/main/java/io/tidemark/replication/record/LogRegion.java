@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record LogRegion(SharedFile file, int position, int bytes, long endOffset,
         @Nullable TailVerification tail) {
+    /** The JDK keeps a direct buffer as large as a thread's largest read, so copies are read in slices. */
+    private static final int SLICE_BYTES = 256 << 10;
+
     /** Creates a region whose records are verified, or are verified by their reader. */
     public LogRegion(SharedFile file, int position, int bytes, long endOffset) {
         this(file, position, bytes, endOffset, null);
@@ -57,6 +60,19 @@ public record LogRegion(SharedFile file, int position, int bytes, long endOffset
             readFile(target, start, count);
         }
         target.position(target.position() + count);
+    }
+
+    /** Returns the region's bytes in a new buffer. */
+    public ByteBuffer copy() throws IOException {
+        return copy(ByteBuffer.allocate(bytes), bytes);
+    }
+
+    /** Returns the first {@code count} bytes: in {@code reusable} if that has room, or else in a new buffer. */
+    public ByteBuffer copy(ByteBuffer reusable, int count) throws IOException {
+        ByteBuffer copy = reusable.capacity() < count ? ByteBuffer.allocate(count) : reusable.clear();
+        while (copy.position() < count)
+            read(copy, copy.position(), Math.min(SLICE_BYTES, count - copy.position()));
+        return copy.flip();
     }
 
     private void readFile(ByteBuffer target, long start, int count) throws IOException {

@@ -31,6 +31,7 @@ public final class RecordInput implements Closeable {
     private final InputStream in;
     private final @Nullable ByteBuffer uncompressed;
     private byte[] piece = new byte[0];
+    private int recordsRead;
     private long position;
     private long recordEnd;
     private long timestampDelta;
@@ -51,8 +52,19 @@ public final class RecordInput implements Closeable {
         in = Compression.of(codec).build().wrapForInput(records, RecordBatch.MAGIC, buffers);
     }
 
+    /** Skips the rest of the current record, and reads the next one up to its key; returns false after the last. */
+    public boolean advance(long maxRecordBytes) throws IOException {
+        if (remaining() > 0)
+            skipRemaining();
+        if (recordsRead >= batch.recordCount())
+            return false;
+        next(maxRecordBytes);
+        return true;
+    }
+
     /** Reads the next record up to its key. Nothing may remain of the previous one. */
     public void next(long maxRecordBytes) throws IOException {
+        recordsRead++;
         recordEnd = Long.MAX_VALUE;
         long size = number();
         if (size < 0 || size > maxRecordBytes)
@@ -74,6 +86,10 @@ public final class RecordInput implements Closeable {
 
     public long offsetDelta() {
         return offsetDelta;
+    }
+
+    public long offset() {
+        return batch.baseOffset() + offsetDelta;
     }
 
     /** Returns how many decompressed bytes have been read and skipped. */

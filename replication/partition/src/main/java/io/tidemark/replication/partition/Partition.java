@@ -149,6 +149,15 @@ public final class Partition {
         return role.get() instanceof Leader;
     }
 
+    /**
+     * Returns {@link Errors#NONE} if it leads in an epoch, or else the error for a client that knows that epoch.
+     *
+     * @param leaderEpoch {@link PartitionFetch#NO_EPOCH} for any
+     */
+    public Errors checkLeader(int leaderEpoch) {
+        return role.get().check(leaderEpoch, true);
+    }
+
     /** Returns whether it has ended: its disk has failed, or it was removed or stopped. */
     public boolean isOffline() {
         return role.isOffline();

@@ -3,6 +3,7 @@ package io.tidemark.replication.tier;
 import static io.tidemark.common.id.OffsetAndEpoch.NO_EPOCH;
 
 import io.tidemark.replication.checkpoint.LeaderEpochs;
+import io.tidemark.replication.cursor.BatchCursor;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.record.RecordBatch;
@@ -46,16 +47,15 @@ record DownloadedBatches(ByteBuffer bytes) {
     /** Checks that a chunk consists of intact batches, and returns the size of those before an offset. */
     private static int sizeBefore(long endOffset, ByteBuffer bytes, String name, Chunk chunk)
             throws DamagedObjectException {
-        RecordBatch batch = new RecordBatch();
+        BatchCursor batches = BatchCursor.of(bytes);
         int size = 0;
-        for (int position = 0; position < chunk.size(); position += batch.sizeInBytes()) {
-            if (!isWhole(batch, bytes, position) || !batch.isIntact())
-                throw new DamagedObjectException(
-                        "the object " + name + " has a damaged batch at byte "
-                                + (chunk.position() + position));
-            if (batch.baseOffset() < endOffset)
-                size += batch.sizeInBytes();
+        while (batches.next() && batches.isIntact()) {
+            if (batches.batch().baseOffset() < endOffset)
+                size += batches.batch().sizeInBytes();
         }
+        if (batches.position() < chunk.size())
+            throw new DamagedObjectException("the object " + name + " has a damaged batch at byte "
+                    + (chunk.position() + batches.position()));
         return size;
     }
 
@@ -65,9 +65,9 @@ record DownloadedBatches(ByteBuffer bytes) {
         LeaderEpochs epochs = RemoteLog.leaderEpochsOf(List.of(segment));
         long recordsEnd = part.chunk() == 0 ? 0 : index.chunks().get(part.chunk() - 1).endOffset();
         long next = Math.max(recordsEnd, segment.baseOffset() > logStartOffset ? segment.baseOffset() : 0);
-        RecordBatch batch = new RecordBatch();
-        for (int position = 0; position < bytes.limit(); position += batch.sizeInBytes()) {
-            long base = batch.wrap(bytes, position).baseOffset();
+        for (BatchCursor batches = BatchCursor.of(bytes); batches.next();) {
+            RecordBatch batch = batches.batch();
+            long base = batch.baseOffset();
             int epoch = base < segment.endOffset() ? epochs.epochFor(base) : NO_EPOCH;
             boolean isOfOtherEpoch = epoch != NO_EPOCH && batch.leaderEpoch() != NO_EPOCH
                     && batch.leaderEpoch() != epoch;
@@ -80,18 +80,9 @@ record DownloadedBatches(ByteBuffer bytes) {
         return recordsEnd == index.chunks().get(part.chunk()).endOffset();
     }
 
-    private static boolean isWhole(RecordBatch batch, ByteBuffer bytes, int position) {
-        int left = bytes.limit() - position;
-        if (left < RecordBatch.HEADER_BYTES)
-            return false;
-        int size = batch.wrap(bytes, position).sizeInBytes();
-        return size >= RecordBatch.HEADER_BYTES && size <= left && batch.magic() == RecordBatch.MAGIC;
-    }
-
     /** Passes each batch to {@code sink}; it is valid until that returns. */
     void forEach(Consumer<RecordBatch> sink) {
-        RecordBatch batch = new RecordBatch();
-        for (int position = 0; position < bytes.limit(); position += batch.sizeInBytes())
-            sink.accept(batch.wrap(bytes, position));
+        for (BatchCursor batches = BatchCursor.of(bytes); batches.next();)
+            sink.accept(batches.batch());
     }
 }

@@ -170,12 +170,9 @@ final class RemoteChunk {
 
     private static @Nullable TimestampedOffset findIn(RecordBatch batch, long offset, long timestampMs) {
         try (RecordInput in = new RecordInput(batch)) {
-            for (int i = 0; i < batch.recordCount(); i++) {
-                in.next(Integer.MAX_VALUE);
-                long found = batch.baseOffset() + in.offsetDelta();
-                if (found >= offset && in.timestampMs() >= timestampMs)
-                    return new TimestampedOffset(in.timestampMs(), found, batch.leaderEpoch());
-                in.skipRemaining();
+            while (in.advance(Integer.MAX_VALUE)) {
+                if (in.offset() >= offset && in.timestampMs() >= timestampMs)
+                    return new TimestampedOffset(in.timestampMs(), in.offset(), batch.leaderEpoch());
             }
             return null;
         } catch (IOException | RuntimeException unreadable) {

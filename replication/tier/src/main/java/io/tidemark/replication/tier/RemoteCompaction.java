@@ -2,10 +2,10 @@ package io.tidemark.replication.tier;
 
 import io.tidemark.replication.compaction.KeyOffsets;
 import io.tidemark.replication.compaction.LogCleaningAbortedException;
+import io.tidemark.replication.cursor.BatchCursor;
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -105,12 +105,11 @@ final class RemoteCompaction implements AutoCloseable {
             download.skipTo(scannedUpTo);
             scanned = download;
         }
-        ByteBuffer chunk = download.nextWithinHeap().bytes();
-        processedBytes += chunk.limit();
-        RecordBatch batch = new RecordBatch();
-        for (int at = 0; at < chunk.limit(); at += batch.sizeInBytes()) {
-            batch.wrap(chunk, at);
-            if (batch.nextOffset() <= scannedUpTo || batch.isControl() || download.isAborted(batch))
+        DownloadedBatches chunk = download.nextWithinHeap();
+        processedBytes += chunk.bytes().limit();
+        for (BatchCursor batches = download.cursor(chunk); batches.next();) {
+            RecordBatch batch = batches.batch();
+            if (batch.nextOffset() <= scannedUpTo || !batches.hasVisibleRecords())
                 continue;
             if (!table.putAll(batch)) {
                 endBefore(batch, table);

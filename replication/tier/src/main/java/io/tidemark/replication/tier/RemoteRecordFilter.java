@@ -2,6 +2,7 @@ package io.tidemark.replication.tier;
 
 import io.tidemark.replication.compaction.BatchFilter;
 import io.tidemark.replication.compaction.KeyOffsets;
+import io.tidemark.replication.cursor.BatchCursor;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
@@ -29,12 +30,12 @@ final class RemoteRecordFilter {
      */
     ByteBuffer filter(DownloadedBatches chunk, SegmentDownload of, long keptOffset) {
         ByteBufferOutputStream left = new ByteBufferOutputStream(chunk.bytes().limit());
-        chunk.forEach(batch -> {
-            if (of.isAborted(batch))
+        for (BatchCursor batches = of.cursor(chunk); batches.next();) {
+            if (batches.isAborted())
                 hasRemoved = true;
             else
-                left.write(filter(batch, keptOffset));
-        });
+                left.write(filter(batches.batch(), keptOffset));
+        }
         return left.buffer().flip();
     }
 

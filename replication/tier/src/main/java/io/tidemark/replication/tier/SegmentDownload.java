@@ -1,16 +1,12 @@
 package io.tidemark.replication.tier;
 
+import io.tidemark.replication.cursor.AbortedRanges;
+import io.tidemark.replication.cursor.BatchCursor;
 import io.tidemark.replication.objectstore.ObjectStore;
-import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.BatchMemory;
-import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.tier.SegmentIndex.Chunk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /** Reads a remote segment chunk by chunk; a download that fails can be repeated. Used by one thread at a time; blocks. */
 final class SegmentDownload {
@@ -19,9 +15,7 @@ final class SegmentDownload {
     private final RemoteSegment segment;
     private final long logStartOffset;
     private final SegmentIndex index;
-
-    /** For each producer, the offsets of the markers of its aborted transactions by their first offsets. */
-    private final Map<Long, NavigableMap<Long, Long>> aborted = new HashMap<>();
+    private final AbortedRanges aborted;
     private int next;
 
     SegmentDownload(ObjectStore store, String folder, RemoteSegment segment, long logStartOffset)
@@ -31,9 +25,7 @@ final class SegmentDownload {
         this.folder = folder;
         this.segment = segment;
         this.index = SegmentIndex.read(store, folder, segment);
-        for (AbortedTransaction each : index.aborted())
-            aborted.computeIfAbsent(each.producerId(), _ -> new TreeMap<>()).put(each.firstOffset(),
-                    each.lastOffset());
+        aborted = AbortedRanges.ofIndex(index.aborted());
     }
 
     RemoteSegment segment() {
@@ -68,11 +60,8 @@ final class SegmentDownload {
         return batches;
     }
 
-    /** Returns whether a batch of this segment has records of an aborted transaction. */
-    boolean isAborted(RecordBatch batch) {
-        NavigableMap<Long, Long> ofProducer = batch.isTransactional() ? aborted.get(batch.producerId())
-                : null;
-        Map.Entry<Long, Long> last = ofProducer == null ? null : ofProducer.floorEntry(batch.baseOffset());
-        return last != null && batch.baseOffset() < last.getValue();
+    /** Returns a cursor for a chunk of this segment, which knows the segment's aborted transactions. */
+    BatchCursor cursor(DownloadedBatches chunk) {
+        return BatchCursor.of(chunk.bytes(), aborted);
     }
 }

@@ -107,7 +107,7 @@ public final class BatchFuzzer implements FuzzTarget {
 
     private static void check(ByteBuffer stored) throws IOException {
         RecordBatch batch = new RecordBatch().wrap(stored, 0);
-        BatchCursor cursor = new BatchCursor(RecordRules.MAX_UNPACKED_BYTES);
+        RecordCursor cursor = new RecordCursor(RecordRules.MAX_UNPACKED_BYTES);
         cursor.open(batch);
         long offset = 0;
         long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
@@ -132,7 +132,7 @@ public final class BatchFuzzer implements FuzzTarget {
         stream.skipRemaining();
     }
 
-    private static void assertNext(BatchCursor cursor, Record expected) throws IOException {
+    private static void assertNext(RecordCursor cursor, Record expected) throws IOException {
         assertThat(cursor.next()).isTrue();
         ScanMatch match = cursor.toMatch(0);
         assertThat(match.getOffset()).isEqualTo(expected.offset());

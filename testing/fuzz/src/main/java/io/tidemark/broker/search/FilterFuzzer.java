@@ -85,7 +85,7 @@ public final class FilterFuzzer implements FuzzTarget {
         RecordHeader[] headers = {new RecordHeader(filter.getHeader().getName().toStringUtf8(),
                 filter.getHeader().getValue().toByteArray())};
         SimpleRecord record = new SimpleRecord(0, filter.getKey().toByteArray(), value, headers);
-        BatchCursor cursor = new BatchCursor(Integer.MAX_VALUE);
+        RecordCursor cursor = new RecordCursor(Integer.MAX_VALUE);
         cursor.open(new RecordBatch().wrap(MemoryRecords.withRecords(Compression.NONE, record).buffer(), 0));
         cursor.next();
         return new RecordMatcher(filter, new WithoutSchemas()).test(cursor);

@@ -1,6 +1,6 @@
 package io.tidemark.broker.backup.point;
 
-import io.tidemark.broker.backup.job.LeaderAccess;
+import io.tidemark.broker.backup.job.DeletedTopicFailure;
 import io.tidemark.broker.backup.job.LeaderReports;
 import io.tidemark.broker.backup.job.StepResult;
 import io.tidemark.broker.backup.job.TransientFailure;
@@ -29,7 +29,7 @@ record CutScope(ClusterImage paused, ClusterImage image, String excludedTopics) 
     private boolean hasLasted(TopicImage topic) {
         PartitionImage first = paused.topics().partition(topic.id(), 0);
         return first != null && !paused.mirrors().isBeingRestored(topic.id())
-                && !LeaderAccess.wasDeleted(image,
+                && !DeletedTopicFailure.wasDeleted(image,
                         new TopicIdPartition(topic.id(), 0, topic.name()), first.leaderEpoch());
     }
 

@@ -1,21 +1,25 @@
 package io.tidemark.broker.backup.point;
 
 import io.tidemark.broker.backup.job.BackupJob;
-import io.tidemark.broker.backup.job.LeaderAccess;
 import io.tidemark.broker.backup.job.TransientFailure;
+import io.tidemark.broker.replica.LocalLeader;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.cold.ColdReader;
+import io.tidemark.replication.fetch.LeaderReader;
+import io.tidemark.replication.fetch.LeaderReader.Deleted;
+import io.tidemark.replication.fetch.LeaderReader.Found;
+import io.tidemark.replication.fetch.LeaderReader.Pending;
+import io.tidemark.replication.fetch.LeaderReader.Refused;
 import io.tidemark.replication.log.LogPin;
 import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.pages.ReadPriority;
 import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.RecordBatch;
-import io.tidemark.replication.request.FetchReader;
-import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.FoundEpochEnd;
 import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.tier.RemoteLog;
@@ -23,29 +27,26 @@ import io.tidemark.replication.tier.TierStatus;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.apache.kafka.common.protocol.Errors;
 
 /** A log that this broker leads, with the pin that keeps it as it was at its mark. Safe on any thread. */
 record PinnedLog(CopiedLog.LogMark mark, LogPin pin) {
-    /** Also the size of the direct buffer that the JDK keeps for a thread that reads. */
     private static final int READ_BYTES = 1 << 20;
 
     /** All reads of a backup together get the turns of one consumer at a disk. */
     private static final ColdReader LOCAL_READER = new ColdReader("backup", ReadPriority.BACKFILL, () -> {});
-    private static final FetchReader REMOTE_READER = new FetchReader.Consumer(false, true);
 
     /** Returns the state of a leader's log, unless it is not known yet. On its shard. */
     static Optional<CopiedLog.LogMark> markOf(Partition partition) {
-        OptionalInt epoch = LeaderAccess.servedEpoch(partition);
+        PartitionRegistration registration = partition.registration();
         LeaderTiering tiering = partition.tiering();
-        if (epoch.isEmpty() || tiering == null || !partition.isHighWatermarkKnown()
-                || tiering.logStartOffset() < 0)
+        if (registration == null || tiering == null || !BackupJob.isLogUsable(partition)
+                || !partition.isHighWatermarkKnown() || tiering.logStartOffset() < 0)
             return Optional.empty();
         TierStatus tier = tiering.status();
         RemoteLog remote = tier == null ? null : tier.remote();
         PartitionLog log = partition.log();
-        return Optional.of(new CopiedLog.LogMark(partition.id(), epoch.getAsInt(),
+        return Optional.of(new CopiedLog.LogMark(partition.id(), registration.leaderEpoch(),
                 Math.min(tiering.logStartOffset(), log.highWatermark()), log.highWatermark(),
                 log.sizeInBytes() + (remote == null ? 0 : remote.sizeInBytes())));
     }
@@ -59,7 +60,7 @@ record PinnedLog(CopiedLog.LogMark mark, LogPin pin) {
     }
 
     CopiedLog open(BrokerContext broker, BackupJob job) {
-        LeaderAccess leader = new LeaderAccess(broker, mark.id(), mark.leaderEpoch());
+        LocalLeader leader = new LocalLeader(broker.replicas(), mark.id(), mark.leaderEpoch());
         return new CopiedLog() {
             @Override
             public LogMark mark() {
@@ -68,7 +69,7 @@ record PinnedLog(CopiedLog.LogMark mark, LogPin pin) {
 
             @Override
             public boolean continues(int epoch, long endOffset) throws IOException {
-                EpochEndOffset end = leader.run(job, "the leader",
+                EpochEndOffset end = job.onLeader(leader, "the leader",
                         partition -> Optional.of(partition.findEpochEnd(mark.leaderEpoch(), epoch))
                                 .filter(found -> found.error() == Errors.NONE).map(FoundEpochEnd::end));
                 return end.leaderEpoch() == epoch && end.endOffset() >= endOffset;
@@ -76,10 +77,10 @@ record PinnedLog(CopiedLog.LogMark mark, LogPin pin) {
 
             @Override
             public ByteBuffer read(long offset) throws IOException {
-                LogRead read = leader.run(job, "the disk, the remote storage or the repair",
+                LogRead read = job.onLeader(leader, "the disk, the remote storage or the repair",
                         partition -> locate(partition, offset), PinnedLog::release);
                 try {
-                    return read instanceof LogRead.Records(LogRegion region) ? copy(region) : emptyBatch();
+                    return read instanceof LogRead.Records(LogRegion region) ? region.copy() : emptyBatch();
                 } finally {
                     release(read);
                 }
@@ -100,21 +101,17 @@ record PinnedLog(CopiedLog.LogMark mark, LogPin pin) {
 
     /** Reads as a consumer, which reaches remote storage and starts the repair of damage. */
     private Optional<LogRead> fetch(Partition partition, long offset) throws IOException {
-        FetchedPartition fetched = partition.fetchAgain(
-                new PartitionFetch(REMOTE_READER, offset, mark.leaderEpoch(), PartitionFetch.NO_EPOCH,
-                        READ_BYTES),
-                true);
-        if (fetched.error() != Errors.NONE)
-            throw new TransientFailure("Failed to read " + mark.id().topicPartition() + " at offset " + offset
-                    + ": " + fetched.error() + ".");
-        return Optional.ofNullable(fetched.records()).map(LogRead.Records::new);
+        return switch (new LeaderReader(partition, mark.leaderEpoch()).read(offset, READ_BYTES)) {
+            case Found found -> Optional.of(new LogRead.Records(found.region()));
+            case Pending _ -> Optional.empty();
+            case Deleted _ -> throw failure(offset, Errors.OFFSET_OUT_OF_RANGE);
+            case Refused(Errors error) -> throw failure(offset, error);
+        };
     }
 
-    private static ByteBuffer copy(LogRegion region) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(region.bytes());
-        while (bytes.hasRemaining())
-            region.read(bytes, bytes.position(), Math.min(READ_BYTES, bytes.remaining()));
-        return bytes.flip();
+    private TransientFailure failure(long offset, Errors error) {
+        return new TransientFailure(
+                "Failed to read " + mark.id().topicPartition() + " at offset " + offset + ": " + error + ".");
     }
 
     /** Kafka may have compacted the last batch of an adopted log away; a restored log must still end at that offset. */

@@ -2,7 +2,6 @@ package io.tidemark.broker.backup.point;
 
 import io.tidemark.broker.backup.job.BackupContext;
 import io.tidemark.broker.backup.job.BackupJob;
-import io.tidemark.broker.backup.job.LeaderAccess;
 import io.tidemark.broker.backup.job.PointStep;
 import io.tidemark.broker.backup.job.StepResult;
 import io.tidemark.broker.backup.job.TransientFailure;
@@ -12,6 +11,7 @@ import io.tidemark.broker.backup.store.PartitionId;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.SavedLog;
 import io.tidemark.broker.backup.store.SavedRange;
+import io.tidemark.broker.replica.LocalLeader;
 import io.tidemark.replication.log.LogPin;
 import java.io.IOException;
 import java.util.List;
@@ -147,8 +147,8 @@ public final class PointParticipant {
     private void copyBulkOf(CopiedLog.LogMark led, LogUploader uploader, BackupJob job) throws IOException {
         AtomicBoolean isHeld = new AtomicBoolean(true);
         try {
-            PinnedLog log = new LeaderAccess(context.broker(), led.id(), led.leaderEpoch()).run(job,
-                    "the leader",
+            PinnedLog log = job.onLeader(
+                    new LocalLeader(context.broker().replicas(), led.id(), led.leaderEpoch()), "the leader",
                     partition -> PinnedLog.of(partition, new LogPin(LogPin.KEEP_NOTHING, isHeld::get)));
             uploader.copyBulk(log.open(context.broker(), job), copies.of(led.id()), copies::put);
         } catch (TransientFailure e) {

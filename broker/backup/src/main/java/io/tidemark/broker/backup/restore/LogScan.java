@@ -4,8 +4,8 @@ import io.tidemark.broker.backup.job.BackupJob;
 import io.tidemark.broker.backup.store.LogExtent;
 import io.tidemark.broker.backup.store.SavedLog;
 import io.tidemark.broker.backup.store.TransferWindow;
+import io.tidemark.replication.cursor.BatchCursor;
 import io.tidemark.replication.objectstore.DamagedObjectException;
-import io.tidemark.replication.record.FollowerChecks;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,10 +31,9 @@ record LogScan(IntactBlocks blocks, TransferWindow downloads, boolean skipsDamag
             @Override
             public void accept(LogExtent extent, ByteBuffer batches) throws IOException {
                 job.checkCancelled();
-                RecordBatch batch = new RecordBatch();
-                int end = FollowerChecks.wholeBatches(batches, batch);
-                for (int at = 0; at < end; at += batch.sizeInBytes()) {
-                    if (batch.wrap(batches, at).nextOffset() > fromOffset && batch.baseOffset() < endOffset)
+                for (BatchCursor cursor = BatchCursor.of(batches); cursor.next();) {
+                    RecordBatch batch = cursor.batch();
+                    if (batch.nextOffset() > fromOffset && batch.baseOffset() < endOffset)
                         sink.accept(batch);
                 }
                 job.advance(extent.getBytes());

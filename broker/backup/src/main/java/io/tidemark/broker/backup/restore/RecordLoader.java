@@ -5,9 +5,9 @@ import io.tidemark.broker.backup.job.LogGap;
 import io.tidemark.broker.backup.job.LogLimit;
 import io.tidemark.broker.backup.job.RestoreStep;
 import io.tidemark.broker.backup.store.LogExtent;
+import io.tidemark.replication.cursor.BatchCursor;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import io.tidemark.replication.record.BatchRewrite;
-import io.tidemark.replication.record.FollowerChecks;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -67,11 +67,12 @@ final class RecordLoader implements IntactBlocks.ExtentSink {
         if (extent.getBaseOffset() > log.nextOffset())
             throw new IOException("Failed to restore " + log.partition()
                     + ": the point lacks its offsets from " + log.nextOffset() + " on.");
-        RecordBatch batch = new RecordBatch();
-        int end = FollowerChecks.wholeBatches(batches, batch);
+        BatchCursor cursor = BatchCursor.of(batches);
         int from = 0;
-        for (int at = 0; at < end; at += batch.sizeInBytes()) {
-            boolean isUnchanged = isUnchanged(batch.wrap(batches, at));
+        while (cursor.next()) {
+            RecordBatch batch = cursor.batch();
+            int at = cursor.position();
+            boolean isUnchanged = isUnchanged(batch);
             if (!isUnchanged || at - from >= APPEND_BYTES) {
                 append(batches, from, at);
                 from = isUnchanged ? at : at + batch.sizeInBytes();
@@ -79,7 +80,7 @@ final class RecordLoader implements IntactBlocks.ExtentSink {
             if (!isUnchanged)
                 replace(batch);
         }
-        append(batches, from, end);
+        append(batches, from, cursor.position());
         // Compaction may have removed the offsets before the limit.
         if (extent.getEndOffset() > limit.getEndOffset())
             fillUpTo(limit.getEndOffset(), extent.getLastEpoch());

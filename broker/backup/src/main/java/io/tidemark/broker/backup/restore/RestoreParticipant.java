@@ -3,7 +3,6 @@ package io.tidemark.broker.backup.restore;
 import io.tidemark.broker.backup.job.BackupContext;
 import io.tidemark.broker.backup.job.BackupJob;
 import io.tidemark.broker.backup.job.BrokerSteps;
-import io.tidemark.broker.backup.job.LeaderAccess;
 import io.tidemark.broker.backup.job.LeaderReports;
 import io.tidemark.broker.backup.job.LedPartition;
 import io.tidemark.broker.backup.job.LogLimit;
@@ -13,6 +12,7 @@ import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.TransferWindow;
 import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.replica.LocalLeader;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
@@ -76,7 +76,7 @@ public record RestoreParticipant(BackupContext context, GroupCoordinators groups
         LogGaps gaps = new LogGaps();
         List<LoadedLog> logs = new ArrayList<>();
         blocks.forEachLog(point, log -> {
-            Optional<LeaderAccess> led = ledHere(targets.get(log.getTopicId()), log.getPartition());
+            Optional<LocalLeader> led = ledHere(targets.get(log.getTopicId()), log.getPartition());
             LogLimit limit = limits.limitOf(log);
             if (led.isEmpty() || limit.getLost())
                 return;
@@ -101,11 +101,11 @@ public record RestoreParticipant(BackupContext context, GroupCoordinators groups
                 .map(each -> LeaderReports.of(each.id(), each.leaderEpoch())).toList();
     }
 
-    private Optional<LeaderAccess> ledHere(@Nullable TopicImage topic, int number) {
+    private Optional<LocalLeader> ledHere(@Nullable TopicImage topic, int number) {
         if (topic == null || number >= topic.partitions().size()
                 || topic.partitions().get(number).leader() != context.brokerId())
             return Optional.empty();
-        return Optional.of(new LeaderAccess(context.broker(),
+        return Optional.of(new LocalLeader(context.broker().replicas(),
                 new TopicIdPartition(topic.id(), number, topic.name()),
                 topic.partitions().get(number).leaderEpoch()));
     }

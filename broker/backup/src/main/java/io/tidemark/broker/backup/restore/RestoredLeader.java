@@ -1,10 +1,10 @@
 package io.tidemark.broker.backup.restore;
 
 import io.tidemark.broker.backup.job.BackupJob;
-import io.tidemark.broker.backup.job.LeaderAccess;
 import io.tidemark.broker.backup.job.LeaderReports;
 import io.tidemark.broker.backup.job.LedPartition;
 import io.tidemark.broker.backup.job.TransientFailure;
+import io.tidemark.broker.replica.LocalLeader;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.partition.LeaderMirroring;
 import io.tidemark.replication.partition.Partition;
@@ -22,17 +22,17 @@ final class RestoredLeader implements RestoredLog {
     /** So many appends may wait for the followers. */
     private static final int MAX_UNREPLICATED = 16;
 
-    private final LeaderAccess leader;
+    private final LocalLeader leader;
     private final SpaceGuard space;
     private final BackupJob job;
     private final Deque<Long> unreplicatedEnds = new ArrayDeque<>();
     private long nextOffset;
 
-    RestoredLeader(LeaderAccess leader, SpaceGuard space, BackupJob job) throws IOException {
+    RestoredLeader(LocalLeader leader, SpaceGuard space, BackupJob job) throws IOException {
         this.leader = leader;
         this.space = space;
         this.job = job;
-        nextOffset = leader.run(job, "the leader",
+        nextOffset = job.onLeader(leader, "the leader",
                 partition -> Optional.of(copyOf(partition).log().nextOffset()));
     }
 
@@ -48,7 +48,7 @@ final class RestoredLeader implements RestoredLog {
 
     @Override
     public LogTail tail() throws IOException {
-        return leader.run(job, "the leader", partition -> {
+        return job.onLeader(leader, "the leader", partition -> {
             PartitionLog log = copyOf(partition).log();
             List<UnendedTransaction> open = new ArrayList<>();
             log.forEachProducer(each -> {
@@ -65,7 +65,7 @@ final class RestoredLeader implements RestoredLog {
         space.admit(batches.remaining());
         long replicated = unreplicatedEnds.size() < MAX_UNREPLICATED ? 0 : unreplicatedEnds.remove();
         long expected = nextOffset;
-        nextOffset = leader.run(job, "the disk or the followers", partition -> {
+        nextOffset = job.onLeader(leader, "the disk or the followers", partition -> {
             LeaderMirroring copy = copyOf(partition);
             if (copy.log().nextOffset() != expected)
                 throw new TransientFailure("The log of " + partition() + " has changed.");
@@ -85,7 +85,7 @@ final class RestoredLeader implements RestoredLog {
     LedPartition awaitReplicas(long startOffset, long endOffset) throws IOException {
         if (nextOffset != endOffset)
             throw failure("it ends at offset " + nextOffset + " instead of " + endOffset);
-        return leader.run(job, "the followers", partition -> {
+        return job.onLeader(leader, "the followers", partition -> {
             LeaderMirroring copy = copyOf(partition);
             if (copy.log().highWatermark() < endOffset)
                 return Optional.empty();

@@ -148,11 +148,9 @@ final class TimeCut {
         if (batch.isLogAppendTime() || batch.isControl())
             return batch.baseOffset();
         try (RecordInput in = new RecordInput(batch)) {
-            for (int i = 0; i < batch.recordCount(); i++) {
-                in.next(Integer.MAX_VALUE);
+            while (in.advance(Integer.MAX_VALUE)) {
                 if (in.timestampMs() > untilMs)
-                    return batch.baseOffset() + in.offsetDelta();
-                in.skipRemaining();
+                    return in.offset();
             }
         }
         return Long.MAX_VALUE;

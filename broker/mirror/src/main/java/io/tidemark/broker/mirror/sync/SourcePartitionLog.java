@@ -6,9 +6,9 @@ import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.broker.mirror.verify.ComparedLog;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.port.Shard;
+import io.tidemark.replication.cursor.BatchCursor;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.IntToLongFunction;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -70,7 +70,7 @@ public final class SourcePartitionLog implements ComparedLog {
         List<PartitionData> answered = source.await(broker.send(request(offset), SourcePartitionLog::onHeap));
         // A source that enforces a quota leaves the partition out.
         if (answered.isEmpty())
-            return new ServedBatches(ByteBuffer.allocate(0), List.of());
+            return ServedBatches.none();
         PartitionData data = answered.getFirst();
         if (data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code())
             return new DeletedBelow(ends().logStartOffset());
@@ -82,7 +82,7 @@ public final class SourcePartitionLog implements ComparedLog {
         // As when copying, only Kafka proves a gap by an empty response.
         if (!bytes.hasRemaining() && isCompacted && data.preferredReadReplica() < 0 && broker.isKafka())
             return new EmptyBelow(data.lastStableOffset());
-        return new ServedBatches(bytes, Objects.requireNonNullElse(data.abortedTransactions(), List.of()));
+        return new ServedBatches(BatchCursor.of(data));
     }
 
     private FetchRequestData request(long offset) {

@@ -1,9 +1,8 @@
 package io.tidemark.broker.mirror.verify;
 
+import io.tidemark.replication.cursor.BatchCursor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
-import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 
 /** One side of a comparison, as its leader serves it to a {@code read_committed} consumer. Blocks; owned by one thread. */
 public interface ComparedLog extends AutoCloseable {
@@ -14,7 +13,11 @@ public interface ComparedLog extends AutoCloseable {
     sealed interface LogPiece {}
 
     /** Batches on the heap, of which the last may be partial. None if the leader has had none ready. */
-    record ServedBatches(ByteBuffer bytes, List<AbortedTransaction> aborted) implements LogPiece {}
+    record ServedBatches(BatchCursor batches) implements LogPiece {
+        public static ServedBatches none() {
+            return new ServedBatches(BatchCursor.of(ByteBuffer.allocate(0)));
+        }
+    }
 
     /** The log begins after the offset. */
     record DeletedBelow(long logStartOffset) implements LogPiece {}

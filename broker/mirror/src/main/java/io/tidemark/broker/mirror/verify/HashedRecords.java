@@ -4,24 +4,17 @@ import io.tidemark.broker.mirror.verify.ComparedLog.DeletedBelow;
 import io.tidemark.broker.mirror.verify.ComparedLog.EmptyBelow;
 import io.tidemark.broker.mirror.verify.ComparedLog.ServedBatches;
 import io.tidemark.common.digest.Digests;
+import io.tidemark.replication.cursor.BatchCursor;
 import io.tidemark.replication.record.CompressionHeaderCheck;
-import io.tidemark.replication.record.FollowerChecks;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.RecordInput;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.PriorityQueue;
-import java.util.Queue;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
-import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.internal.CompressionType;
-import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,20 +32,14 @@ final class HashedRecords implements Closeable {
     static final int MAX_EMPTY_READS = 120;
 
     private static final int EMPTY_READ_PAUSE_MS = 250;
-    private static final int CONTROL_KEY_BYTES = 4;
 
     private final ComparedLog log;
     private final long from;
     private final long to;
     private final MessageDigest keys = Digests.sha256();
     private final CRC32C content = new CRC32C();
-    private final RecordBatch batch = new RecordBatch();
-    private final Queue<AbortedTransaction> aborted = new PriorityQueue<>(
-            Comparator.comparingLong(AbortedTransaction::firstOffset));
-    private final Set<Long> abortingProducers = new HashSet<>();
-    private ByteBuffer batches = ByteBuffer.allocate(0);
+    private BatchCursor batches = ServedBatches.none().batches();
     private @Nullable RecordInput input;
-    private int recordsLeft;
 
     /** The offset after the current batch. */
     private long position;
@@ -73,14 +60,14 @@ final class HashedRecords implements Closeable {
     /** Moves to the next record, and returns whether there is one. */
     boolean next() throws IOException {
         while (true) {
-            if (input != null && recordsLeft > 0) {
+            if (input != null && input.advance(Integer.MAX_VALUE)) {
                 readRecord(input);
                 if (offset >= from && offset < to)
                     return true;
             } else if (position >= to) {
                 offset = END;
                 return false;
-            } else if (batches.hasRemaining()) {
+            } else if (batches.next()) {
                 openBatch();
             } else {
                 fetch();
@@ -110,6 +97,7 @@ final class HashedRecords implements Closeable {
         return deletedBelow;
     }
 
+    /** Reads until the position has moved. */
     private void fetch() throws IOException {
         long asked = position;
         for (int reads = 0; reads < MAX_EMPTY_READS; reads++) {
@@ -119,58 +107,42 @@ final class HashedRecords implements Closeable {
                     position = Math.max(asked, start);
                 }
                 case EmptyBelow(long end) -> position = Math.max(asked, end);
-                case ServedBatches fetched -> accept(fetched);
+                case ServedBatches(BatchCursor served) -> accept(served);
             }
-            if (position > asked || batches.hasRemaining())
+            if (position > asked)
                 return;
             log.pause(EMPTY_READ_PAUSE_MS);
         }
         throw new IOException("A leader has returned no records at offset " + asked + ".");
     }
 
-    private void accept(ServedBatches fetched) {
-        batches = fetched.bytes().slice();
-        batches.limit(FollowerChecks.wholeBatches(batches, batch));
-        while (batches.hasRemaining() && batch.wrap(batches, batches.position()).nextOffset() <= position)
-            batches.position(batches.position() + batch.sizeInBytes());
-        aborted.clear();
-        aborted.addAll(fetched.aborted());
-        abortingProducers.clear();
+    /** Opens the first batch that reaches beyond the position, if there is one. */
+    private void accept(BatchCursor served) throws IOException {
+        batches = served;
+        while (batches.next()) {
+            if (batches.batch().nextOffset() > position) {
+                openBatch();
+                return;
+            }
+        }
     }
 
-    /** Leaves out aborted batches by the rules of Kafka's consumer. */
     private void openBatch() throws IOException {
         close();
-        batch.wrap(batches, batches.position());
-        batches.position(batches.position() + batch.sizeInBytes());
-        if (batch.magic() != RecordBatch.MAGIC || !batch.isIntact() || batch.nextOffset() <= position)
+        RecordBatch batch = batches.batch();
+        if (!batches.isIntact() || batch.nextOffset() <= position)
             throw new IOException("The batch at offset " + position
                     + " is damaged, or of a format from before Kafka 0.11.");
         position = batch.nextOffset();
-        while (!aborted.isEmpty() && aborted.element().firstOffset() < position)
-            abortingProducers.add(aborted.remove().producerId());
-        boolean isAborted = batch.isTransactional() && abortingProducers.contains(batch.producerId());
-        if (batch.recordCount() <= 0 || (isAborted && !batch.isControl()))
+        if (!batches.hasVisibleRecords())
             return;
         if (!CompressionHeaderCheck.isPlausible(CompressionType.forId(batch.codec()), batch.records()))
             throw new IOException("The batch at offset " + batch.baseOffset() + " cannot be decompressed.");
         input = new RecordInput(batch);
-        if (!batch.isControl())
-            recordsLeft = batch.recordCount();
-        else if (isAbortMarker(input))
-            abortingProducers.remove(batch.producerId());
-    }
-
-    private static boolean isAbortMarker(RecordInput marker) throws IOException {
-        marker.next(Integer.MAX_VALUE);
-        ByteBuffer key = marker.firstBytes(marker.number(), CONTROL_KEY_BYTES);
-        return key != null && ControlRecordType.parse(key) == ControlRecordType.ABORT;
     }
 
     private void readRecord(RecordInput record) throws IOException {
-        recordsLeft--;
-        record.next(Integer.MAX_VALUE);
-        offset = batch.baseOffset() + record.offsetDelta();
+        offset = record.offset();
         long keyBytes = record.number();
         hash(record, keyBytes, keys::update);
         keyHash = keyBytes < 0 ? NO_KEY : ByteBuffer.wrap(keys.digest()).getLong() >>> 1;

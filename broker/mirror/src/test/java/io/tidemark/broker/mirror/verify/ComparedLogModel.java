@@ -1,5 +1,6 @@
 package io.tidemark.broker.mirror.verify;
 
+import io.tidemark.replication.cursor.BatchCursor;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
@@ -114,7 +116,7 @@ final class ComparedLogModel implements ComparedLog {
         ByteBuffer bytes = ByteBuffer.allocate(1_000);
         List<AbortedTransaction> aborted = new ArrayList<>();
         if (emptyReads-- > 0)
-            return new ServedBatches(bytes.flip(), aborted);
+            return ServedBatches.none();
         long stable = Math.max(offset, lastStableOffset());
         records.subMap(offset, stable).entrySet().stream().limit(BATCHES_PER_READ).forEach(each -> {
             bytes.put(batch(each.getKey(), each.getValue()).buffer());
@@ -122,7 +124,10 @@ final class ComparedLogModel implements ComparedLog {
                 aborted.add(new AbortedTransaction().setProducerId(each.getValue().producerId())
                         .setFirstOffset(each.getKey()));
         });
-        return bytes.position() == 0 ? new EmptyBelow(stable) : new ServedBatches(bytes.flip(), aborted);
+        return bytes.position() == 0 ? new EmptyBelow(stable)
+                : new ServedBatches(BatchCursor.of(new FetchResponseData.PartitionData()
+                        .setRecords(MemoryRecords.readableRecords(bytes.flip()))
+                        .setAbortedTransactions(aborted)));
     }
 
     private static MemoryRecords batch(long offset, ModelRecord record) {

@@ -3,6 +3,7 @@ package io.tidemark.broker.rest.queue;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.read.BatchDecoder;
 import io.tidemark.broker.rest.read.FetchedRecord;
+import io.tidemark.replication.cursor.BatchCursor;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -58,7 +59,8 @@ record TakenBatches(Uuid topicId, long lockId, int lockMs, List<PartitionData> p
                 return omit(partition, header, decoder, "The record's batch has " + header.sizeInBytes()
                         + " bytes, which is more than this node's heap allows over HTTP; read it with a Kafka client.");
         }
-        for (RecordBatch batch : BatchDecoder.batches(partition.records())) {
+        for (BatchCursor batches = BatchCursor.of(bytes); batches.next();) {
+            RecordBatch batch = batches.batch();
             try {
                 long reached = batch.isControl() ? batch.nextOffset()
                         : decoder.decode(partition.partitionIndex(), batch, isLocked, Integer.MAX_VALUE,

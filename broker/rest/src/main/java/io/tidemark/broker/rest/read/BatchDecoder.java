@@ -13,8 +13,6 @@ import java.util.function.LongPredicate;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
-import org.apache.kafka.common.record.internal.BaseRecords;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes the records of one reply from fetched batches, and bounds their size. Owned by one thread. */
@@ -34,20 +32,6 @@ public final class BatchDecoder {
         return records;
     }
 
-    /** Returns the batches of a response. Its last one may be cut off, and is left out then. */
-    public static List<RecordBatch> batches(BaseRecords fetched) {
-        ByteBuffer buffer = ((MemoryRecords) fetched).buffer().slice();
-        List<RecordBatch> batches = new ArrayList<>();
-        for (int at = 0; buffer.limit() - at >= RecordBatch.HEADER_BYTES;) {
-            RecordBatch batch = new RecordBatch().wrap(buffer, at);
-            if (batch.sizeInBytes() < RecordBatch.HEADER_BYTES || batch.sizeInBytes() > buffer.limit() - at)
-                break;
-            batches.add(batch);
-            at += batch.sizeInBytes();
-        }
-        return batches;
-    }
-
     /**
      * Adds the wanted records of a batch. It stops before one that would exceed a limit, unless that is the first.
      *
@@ -58,20 +42,16 @@ public final class BatchDecoder {
         if (!batch.isIntact())
             throw damaged(batch, "its checksum is wrong");
         try (RecordInput in = new RecordInput(batch)) {
-            for (int i = 0; i < batch.recordCount(); i++) {
-                in.next(Integer.MAX_VALUE);
-                long offset = batch.baseOffset() + in.offsetDelta();
-                if (isWanted.test(offset)) {
-                    if (records.size() >= maxRecords
-                            || (!records.isEmpty() && bytes + in.remaining() > maxBytes))
-                        return offset;
-                    FetchedRecord record = read(partition, offset, in);
-                    // It may fit into a reply of its own.
-                    if (record.omission() != null && bytes > 0)
-                        return offset;
-                    records.add(record);
-                }
-                in.skipRemaining();
+            while (in.advance(Integer.MAX_VALUE)) {
+                if (!isWanted.test(in.offset()))
+                    continue;
+                if (records.size() >= maxRecords || (!records.isEmpty() && bytes + in.remaining() > maxBytes))
+                    return in.offset();
+                FetchedRecord record = read(partition, in.offset(), in);
+                // It may fit into a reply of its own.
+                if (record.omission() != null && bytes > 0)
+                    return in.offset();
+                records.add(record);
             }
             return batch.nextOffset();
         } catch (IOException | KafkaException e) {

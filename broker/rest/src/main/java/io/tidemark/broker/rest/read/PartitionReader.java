@@ -100,7 +100,8 @@ final class PartitionReader {
 
     private CompletableFuture<RenderedPage> render(TopicRoute route, PartitionData data,
             Function<RecordPage, JsonReplies.JsonContent> layout) {
-        RecordPage page = RecordPage.of(source, data, offset, options, options.renderer(route.name()));
+        RecordPage page = RecordPage.of(source.partition(), data, offset, source.endOffset(data), options,
+                options.renderer(route.name()));
         return page.renderer().prepare(schemas, call, page.records())
                 .thenApplyAsync(_ -> new RenderedPage(JsonReplies.bytes(layout.apply(page)),
                         page.records().size(), page.nextOffset(), page.endOffset()), gateway.workers());

@@ -1,6 +1,7 @@
 package io.tidemark.broker.rest.read;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.tidemark.replication.cursor.BatchCursor;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.util.List;
@@ -13,20 +14,20 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
  * @param endOffset up to which the reader could read at the time
  */
 record RecordPage(List<FetchedRecord> records, long nextOffset, long endOffset, RecordRenderer renderer) {
-    static RecordPage of(PartitionRequests source, PartitionData data, long offset,
-            ReadOptions options, RecordRenderer renderer) {
+    static RecordPage of(int partition, PartitionData data, long offset, long endOffset, ReadOptions options,
+            RecordRenderer renderer) {
         BatchDecoder decoder = new BatchDecoder();
-        AbortedBatches aborted = new AbortedBatches(data.abortedTransactions());
         long next = offset;
-        for (RecordBatch batch : BatchDecoder.batches(data.records())) {
-            long reached = !aborted.advance(batch) ? batch.nextOffset()
-                    : decoder.decode(source.partition(), batch, each -> each >= offset, options.maxRecords(),
+        for (BatchCursor batches = BatchCursor.of(data); batches.next();) {
+            RecordBatch batch = batches.batch();
+            long reached = !batches.hasVisibleRecords() ? batch.nextOffset()
+                    : decoder.decode(partition, batch, each -> each >= offset, options.maxRecords(),
                             options.maxBytes());
             next = Math.max(next, reached);
             if (reached < batch.nextOffset())
                 break;
         }
-        return new RecordPage(decoder.records(), next, source.endOffset(data), renderer);
+        return new RecordPage(decoder.records(), next, endOffset, renderer);
     }
 
     void writeReply(JsonGenerator json) throws IOException {

@@ -1,11 +1,14 @@
 package io.tidemark.broker.sim.mirror;
 
 import io.tidemark.broker.mirror.verify.ComparedLog;
+import io.tidemark.replication.cursor.BatchCursor;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.partition.History;
 import io.tidemark.replication.record.LogRead;
 import java.util.List;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** A leader's log as one side of a verification, while the simulation stands still. */
 record SettledLog(PartitionLog log) implements ComparedLog {
@@ -25,7 +28,8 @@ record SettledLog(PartitionLog log) implements ComparedLog {
                 .map(each -> new AbortedTransaction().setProducerId(each.producerId())
                         .setFirstOffset(each.firstOffset()))
                 .toList();
-        return new ServedBatches(History.bytes(region), aborted);
+        return new ServedBatches(BatchCursor.of(new PartitionData().setAbortedTransactions(aborted)
+                .setRecords(MemoryRecords.readableRecords(History.bytes(region)))));
     }
 
     @Override

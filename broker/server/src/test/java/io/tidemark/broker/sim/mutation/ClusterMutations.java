@@ -226,7 +226,7 @@ public final class ClusterMutations {
                     GROUP + "offset.OffsetFetches", "GroupsState committed = step.committed();",
                     "GroupsState committed = step.newest();"),
             new Mutation("a new coordinator reads its log only up to the high watermark",
-                    SeedRunner.OfOffsets.class, 133, COORDINATOR + "CoordinatorLoader",
+                    SeedRunner.OfOffsets.class, 148, COORDINATOR + "CoordinatorLoader",
                     "endOffset = partition.log().logEndOffset();",
                     "endOffset = partition.log().highWatermark();"));
 

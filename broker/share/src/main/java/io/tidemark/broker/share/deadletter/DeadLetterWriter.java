@@ -52,7 +52,7 @@ public final class DeadLetterWriter implements DeadLetters {
         this.shard = shard;
         this.images = images;
         topics = new DeadLetterTopics(images);
-        services = new LetterQueue.Services(shard, clock, topics, new SourceRecords(replicas, io), io,
+        services = new LetterQueue.Services(shard, clock, topics, replicas, io,
                 new CopyBudget(), new LetterAppends(images, replicas, peers, clock, io),
                 new DeadLetterCounts(shard, topics::hasTopic), new LetterObstacles(),
                 new LogLimiter<>(clock, WARNING_MS, MAX_WARNINGS));

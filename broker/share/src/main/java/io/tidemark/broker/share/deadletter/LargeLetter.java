@@ -93,7 +93,7 @@ final class LargeLetter {
             do {
                 in.skipRemaining();
                 in.next(RecordChecks.maxUnpackedBytes(source.sizeInBytes()) - in.position());
-            } while (source.baseOffset() + in.offsetDelta() < offset);
+            } while (in.offset() < offset);
             FieldCopy fields = new FieldCopy(in, out, Channels.newChannel(out), isFull);
             out.write(new byte[3]); // The attributes, and the deltas of the timestamp and the offset.
             fields.copyField(); // The key.

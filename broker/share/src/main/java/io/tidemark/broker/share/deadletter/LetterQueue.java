@@ -1,15 +1,20 @@
 package io.tidemark.broker.share.deadletter;
 
+import io.tidemark.broker.replica.LocalLeader;
+import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.Backoff;
 import io.tidemark.common.task.LogLimiter;
+import io.tidemark.replication.cold.ColdReader;
+import io.tidemark.replication.fetch.LogScanner;
+import io.tidemark.replication.fetch.LogScanner.Loaded;
+import io.tidemark.replication.fetch.LogScanner.Unavailable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -43,10 +48,13 @@ final class LetterQueue {
     /** The number of pending letters that are looked at in one task of the shard. */
     private static final int SLICE = 256;
 
+    /** How much of a source's log is read at once, except for a single larger batch. */
+    private static final int READ_BYTES = 1 << 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(LetterQueue.class);
 
     /** What the queues of all partitions share. */
-    record Services(Shard shard, Clock clock, DeadLetterTopics topics, SourceRecords source, Executor io,
+    record Services(Shard shard, Clock clock, DeadLetterTopics topics, ReplicaHost replicas, Executor io,
             CopyBudget budget, LetterAppends appends, DeadLetterCounts counts, LetterObstacles obstacles,
             LogLimiter<String> warnings) {
         /** @param subject what the warning is about, such as a group; it begins the line */
@@ -144,24 +152,29 @@ final class LetterQueue {
                 letters.records().partition().partition(), letters.topic());
         // A larger record may need its compression to fit into the topic, or into the heap.
         int maxRecordBytes = Math.min(maxBytes / 2, LetterBatch.FULL_BYTES);
-        services.source().read(source,
-                new RecordCopier.Wanted(first, last, maxRecordBytes, LetterBatch.FULL_BYTES),
-                result -> services.shard().execute(() -> copied(batch, last, maxBytes, result)));
+        RecordCopier copier = new RecordCopier(
+                new RecordCopier.Wanted(first, last, maxRecordBytes, LetterBatch.FULL_BYTES));
+        Consumer<Loaded> onRead = result -> services.shard().execute(() -> copied(batch, copier,
+                Math.min(copier.endOffset(source.topicPartition(), result), last + 1), maxBytes));
+        new LocalLeader(services.replicas(), source, letters.records().leaderEpoch()).dispatch(
+                leader -> new LogScanner(leader, services.io()).load(first, READ_BYTES,
+                        ColdReader::background, copier, onRead),
+                _ -> onRead.accept(new Unavailable()));
     }
 
-    private void copied(LetterBatch batch, long last, int maxBytes, SourceRecords.Result result) {
-        switch (result) {
-            case SourceRecords.Result.Copied(long end, Map<Long, RecordContent> byOffset) -> {
-                while (!batch.isFull() && batch.nextOffset() < Math.min(end, last + 1))
-                    batch.add(byOffset.getOrDefault(batch.nextOffset(), RecordContent.NONE));
-                copy(batch, maxBytes);
-            }
-            case SourceRecords.Result.TooLarge _ when batch.size() > 0 -> {
-                batch.close();
-                fill(batch);
-            }
-            case SourceRecords.Result.TooLarge(ByteBuffer source) -> copyLarge(batch, source, maxBytes);
-            case SourceRecords.Result.Unavailable _ -> postpone(batch);
+    /** @param endOffset up to which the copier has all records that the log still has */
+    private void copied(LetterBatch batch, RecordCopier copier, long endOffset, int maxBytes) {
+        if (endOffset > batch.nextOffset()) {
+            while (!batch.isFull() && batch.nextOffset() < endOffset)
+                batch.add(copier.copied().getOrDefault(batch.nextOffset(), RecordContent.NONE));
+            copy(batch, maxBytes);
+        } else if (!copier.isFirstTooLarge()) {
+            postpone(batch);
+        } else if (batch.size() == 0) {
+            copyLarge(batch, copier.lastBatch(), maxBytes);
+        } else {
+            batch.close();
+            fill(batch);
         }
     }
 

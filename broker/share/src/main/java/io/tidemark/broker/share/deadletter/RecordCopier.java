@@ -1,7 +1,14 @@
 package io.tidemark.broker.share.deadletter;
 
 import io.tidemark.broker.produce.RecordChecks;
-import io.tidemark.replication.record.LogRegion;
+import io.tidemark.replication.fetch.LogScanner;
+import io.tidemark.replication.fetch.LogScanner.Advanced;
+import io.tidemark.replication.fetch.LogScanner.AtEnd;
+import io.tidemark.replication.fetch.LogScanner.Loaded;
+import io.tidemark.replication.fetch.LogScanner.Unavailable;
+import io.tidemark.replication.fetch.LogScanner.Unreadable;
+import io.tidemark.replication.fetch.LogScanner.Unrepaired;
+import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;
@@ -10,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
@@ -17,30 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the keys, values and headers of some records out of a region of a log. Other records are skipped while they are
- * decompressed, so they take no memory, however large they are. Used by one thread, which it blocks.
+ * Copies the keys, values and headers of some records out of the batches of one read. Other records are skipped while
+ * they are decompressed, so they take no memory, however large they are. Owned by an I/O thread until the read has ended.
  */
-final class RecordCopier {
+final class RecordCopier implements LogScanner.Visitor {
     private static final Logger LOG = LoggerFactory.getLogger(RecordCopier.class);
 
     /** The heap of further headers counts towards the size of their record. */
     private static final int FREE_HEADERS = 1_000;
-
-    /** A batch is damaged. */
-    static final class DamagedBatch extends Exception {
-        private static final long serialVersionUID = 1L;
-        private final int position;
-
-        DamagedBatch(int position) {
-            super("the batch is corrupt");
-            this.position = position;
-        }
-
-        /** Its position in the region. */
-        int position() {
-            return position;
-        }
-    }
 
     /**
      * The records to copy.
@@ -68,9 +60,24 @@ final class RecordCopier {
         return copied;
     }
 
-    /** Returns the offset up to which the contents are known. */
-    long nextOffset() {
-        return nextOffset;
+    /** Returns the offset up to which the contents are known after a read; the first wanted one if none is. */
+    long endOffset(TopicPartition source, Loaded result) {
+        return switch (result) {
+            case Advanced(long next) -> isDone() ? nextOffset : Math.max(nextOffset, next);
+            case AtEnd _ -> wanted.last() + 1;
+            case Unrepaired(Damage damage, boolean isFinal) when isFinal -> {
+                LOG.warn("The dead letter for {} at offset {} has no key and value: {}", source,
+                        wanted.first(), damage);
+                // The records after it may be in intact batches.
+                yield wanted.first() + 1;
+            }
+            case Unreadable(String why) -> {
+                LOG.warn("Failed to read the records of {} from offset {}: {}", source, wanted.first(), why);
+                yield wanted.first();
+            }
+            case Unrepaired _ -> wanted.first();
+            case Unavailable _ -> wanted.first();
+        };
     }
 
     /** Returns whether the first wanted record is too large, so that nothing is known. */
@@ -87,27 +94,9 @@ final class RecordCopier {
         return isAtTooLargeRecord || nextOffset > wanted.last() || copiedBytes >= wanted.maxBytes();
     }
 
-    /** Reads a region that begins with the batch of the first wanted record, or the next one. */
-    void run(LogRegion region) throws IOException, DamagedBatch {
-        ByteBuffer bytes = ByteBuffer.allocate(region.bytes());
-        region.read(bytes);
-        bytes.flip();
-        RecordBatch batch = new RecordBatch();
-        int at = 0;
-        while (!isDone() && bytes.limit() - at >= RecordBatch.HEADER_BYTES) {
-            int size = batch.wrap(bytes, at).sizeInBytes();
-            boolean isCut = size > bytes.limit() - at;
-            if (isCut && at > 0)
-                return;
-            if (isCut || !batch.isIntact())
-                throw new DamagedBatch(at);
-            lastBatch = bytes.slice(at, size);
-            copy(batch);
-            at += size;
-        }
-    }
-
-    private void copy(RecordBatch batch) {
+    @Override
+    public boolean visit(RecordBatch batch) {
+        lastBatch = batch.buffer().slice(batch.position(), batch.sizeInBytes());
         if (!batch.isControl() && batch.lastOffset() >= nextOffset) {
             try {
                 copyRecords(batch);
@@ -118,6 +107,7 @@ final class RecordCopier {
         }
         if (!isDone())
             nextOffset = Math.max(nextOffset, batch.nextOffset());
+        return !isDone();
     }
 
     private void copyRecords(RecordBatch batch) throws IOException {
@@ -131,7 +121,7 @@ final class RecordCopier {
     }
 
     private void copyRecord(RecordBatch batch, RecordInput records) throws IOException {
-        long offset = batch.baseOffset() + records.offsetDelta();
+        long offset = records.offset();
         if (offset > batch.lastOffset())
             throw new IOException("a record has an offset of a later batch");
         if (offset >= nextOffset && offset <= wanted.last()) {

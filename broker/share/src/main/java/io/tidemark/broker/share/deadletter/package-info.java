@@ -7,7 +7,7 @@
  *      | write                                      a missing topic --> {@link io.tidemark.broker.share.deadletter.MissingTopics}
  *      v                                                                    | CreateTopics
  *   {@link io.tidemark.broker.share.deadletter.DeadLetterWriter} --by dead-letter partition--> {@link io.tidemark.broker.share.deadletter.LetterQueue}
- *                                                        |  one batch at a time, with contents from {@link io.tidemark.broker.share.deadletter.SourceRecords}
+ *                                                        |  one batch at a time, with contents from {@link io.tidemark.broker.share.deadletter.RecordCopier}
  *                                                        v
  *                                                     {@link io.tidemark.broker.share.deadletter.LetterAppends} --> its leader, here or elsewhere
  * </pre>

@@ -101,15 +101,14 @@ public final class Decoders implements MetricSource {
     private Result decode(LogRegion region, long from, LongPredicate isDeliverable) {
         if (region.bytes() > BatchMemory.MAX_BYTES)
             return new Result.Decoded(DecodedRecords.unknown(from));
-        ByteBuffer batches = ByteBuffer.allocate(region.bytes());
         try {
-            region.read(batches);
+            ByteBuffer batches = region.copy();
+            decodedBytes.add(region.bytes());
+            return new Result.Decoded(new RecordDecoder(from, hashMask).decode(batches, isDeliverable));
         } catch (IOException e) {
             LOG.error("Failed to read the records from offset {} for a share group: {}", from, e.toString());
             return new Result.Failed();
         }
-        decodedBytes.add(region.bytes());
-        return new Result.Decoded(new RecordDecoder(from, hashMask).decode(batches.flip(), isDeliverable));
     }
 
     /** The permit is held until the shard has the result, so that results do not pile up behind a busy shard. */

@@ -2,6 +2,7 @@ package io.tidemark.broker.share.order;
 
 import io.tidemark.broker.produce.RecordChecks;
 import io.tidemark.broker.share.order.DecodedRecords.Entry;
+import io.tidemark.replication.cursor.BatchCursor;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;
@@ -60,9 +61,8 @@ final class RecordDecoder {
      */
     DecodedRecords decode(ByteBuffer batches, LongPredicate isDeliverable) {
         reserve(Math.min(batches.limit(), MAX_BYTES) + RECORD_PREFIX_BYTES);
-        RecordBatch batch = new RecordBatch();
-        for (int at = 0; at < batches.limit() && !isFull(); at += batch.sizeInBytes()) {
-            batch.wrap(batches, at);
+        for (BatchCursor cursor = BatchCursor.of(batches); !isFull() && cursor.next();) {
+            RecordBatch batch = cursor.batch();
             if (isDeliverable.test(batch.baseOffset()))
                 decodeOrGiveUp(batch);
             else
@@ -104,7 +104,7 @@ final class RecordDecoder {
         try (RecordInput in = new RecordInput(batch)) {
             for (int left = batch.recordCount(); left > 0; left--) {
                 in.next(Math.min(maxBytes - in.position(), Integer.MAX_VALUE));
-                long offset = batch.baseOffset() + in.offsetDelta();
+                long offset = in.offset();
                 if (offset < batch.baseOffset() || offset > batch.lastOffset())
                     throw new IOException("a record has an offset of another batch");
                 if (offset >= end) {

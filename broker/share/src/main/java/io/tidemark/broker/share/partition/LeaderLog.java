@@ -1,19 +1,24 @@
 package io.tidemark.broker.share.partition;
 
-import io.tidemark.common.port.Shard;
+import io.tidemark.replication.cursor.BatchCursor;
+import io.tidemark.replication.fetch.LeaderReader;
+import io.tidemark.replication.fetch.LeaderReader.Deleted;
+import io.tidemark.replication.fetch.LeaderReader.Found;
+import io.tidemark.replication.fetch.LeaderReader.Pending;
+import io.tidemark.replication.fetch.LeaderReader.Read;
+import io.tidemark.replication.fetch.LeaderReader.Refused;
 import io.tidemark.replication.fetch.OffsetLookup;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
-import io.tidemark.replication.record.LogRegion;
+import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.request.FetchReader;
-import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.FollowerView;
 import io.tidemark.replication.request.FoundOffset;
 import io.tidemark.replication.request.OffsetQuery;
-import io.tidemark.replication.request.PartitionFetch;
-import io.tidemark.replication.request.PendingFetch;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -21,12 +26,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log of a partition that this broker leads. Owned by its shard. */
-final class LeaderLog implements SourceLog, PendingFetch {
+/** The log and the replicas of a partition that this broker leads, as share groups need them. Owned by its shard. */
+final class LeaderLog implements SourceLog {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLog.class);
-
-    /** How often to look for changes if the partition has too many readers to tell this one. */
-    private static final int POLL_MS = 100;
 
     /** How long after its election a leader takes a live replica that does not follow it for a possible leader. */
     private static final int MAX_DOUBT_MS = 1_500;
@@ -37,21 +39,16 @@ final class LeaderLog implements SourceLog, PendingFetch {
     /** How long a lookup by time waits for records that are being loaded, downloaded or repaired. */
     private static final int LOOKUP_TIMEOUT_MS = 30_000;
 
-    private final Shard shard;
     private final int leaderEpoch;
     private final ClusterMetadata cluster;
     private final Partition partition;
-    private Shard.Timer poll = () -> {};
-    private Runnable listener = () -> {};
-    private boolean isWatched;
-    private boolean isCallScheduled;
-    private boolean isClosed;
+    private final LeaderReader reader;
 
     LeaderLog(Partition partition, int leaderEpoch, ClusterMetadata cluster) {
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
-        this.shard = partition.shard();
         this.cluster = cluster;
+        reader = new LeaderReader(partition, leaderEpoch);
     }
 
     @Override
@@ -61,10 +58,7 @@ final class LeaderLog implements SourceLog, PendingFetch {
 
     @Override
     public Errors check() {
-        var registration = partition.registration();
-        boolean isLeader = !partition.isOffline() && partition.isLeader() && registration != null
-                && registration.leaderEpoch() == leaderEpoch;
-        return isLeader ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER;
+        return reader.isLeading() ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER;
     }
 
     @Override
@@ -107,38 +101,52 @@ final class LeaderLog implements SourceLog, PendingFetch {
 
     @Override
     public ReadResult read(long offset, long offsets, int maxBytes, boolean isReadCommitted) {
-        PartitionFetch fetch = new PartitionFetch(new FetchReader.Consumer(isReadCommitted, true), offset,
-                leaderEpoch, PartitionFetch.NO_EPOCH, Math.min(maxBytes, MAX_READ_BYTES));
-        FetchedPartition fetched = partition.fetch(fetch, true);
-        if (fetched.error() == Errors.OFFSET_OUT_OF_RANGE)
-            return new ReadResult.OutOfRange(fetched.logStartOffset(), partition.log().logEndOffset());
-        if (fetched.error() != Errors.NONE)
-            return new ReadResult.Failed(fetched.error());
-        LogRegion region = fetched.records();
-        if (region != null)
-            return read(new BatchReader(region, fetched.aborted()), offset, offsets);
-        if (fetched.isSearchUnfinished())
-            wake();
-        return new ReadResult.Nothing();
+        return switch (reader.fetch(new FetchReader.Consumer(isReadCommitted, true), offset,
+                Math.min(maxBytes, MAX_READ_BYTES))) {
+            case Found found -> read(found, offset, offsets);
+            case Pending _ -> new ReadResult.Nothing();
+            case Deleted(long start) -> new ReadResult.OutOfRange(start, partition.log().logEndOffset());
+            case Refused(Errors error) when error == Errors.OFFSET_OUT_OF_RANGE ->
+                new ReadResult.OutOfRange(startOffset(), partition.log().logEndOffset());
+            case Refused(Errors error) -> new ReadResult.Failed(error);
+        };
+    }
+
+    private ReadResult read(Found found, long offset, long offsets) {
+        try {
+            return firstBatches(found, offset, offsets);
+        } catch (IOException | UncheckedIOException e) {
+            LOG.error("Failed to read {} for share groups", partition.id(), e);
+            return new ReadResult.Failed(Errors.KAFKA_STORAGE_ERROR);
+        } finally {
+            found.release();
+        }
+    }
+
+    /** Returns whole batches, until those that can be delivered have a number of offsets from the first one on. */
+    static ReadResult firstBatches(Found found, long firstOffset, long offsets) throws IOException {
+        BatchCursor cursor = BatchCursor.ofHeaders(found.region(), found.aborted());
+        List<ReadBatch> batches = new ArrayList<>();
+        for (long missing = offsets; missing > 0 && cursor.next();) {
+            RecordBatch batch = cursor.batch();
+            batches.add(new ReadBatch(batch.baseOffset(), batch.lastOffset(), cursor.hasVisibleRecords(),
+                    cursor.position(), batch.sizeInBytes()));
+            if (cursor.hasVisibleRecords())
+                missing -= batch.nextOffset() - Math.max(firstOffset, batch.baseOffset());
+        }
+        if (cursor.isMalformed())
+            throw new IOException("a batch has the invalid size " + cursor.batch().sizeInBytes());
+        if (batches.isEmpty())
+            return new ReadResult.Nothing();
+        int bytes = batches.getLast().position() + batches.getLast().bytes();
+        return new ReadResult.Found(found.region().retainedSlice(0, bytes), batches);
     }
 
     @Override
     public int size(long offset, int maxBytes) {
-        FetchedPartition fetched = partition
-                .fetchAgain(new PartitionFetch(new FetchReader.Consumer(false, true),
-                        offset, leaderEpoch, PartitionFetch.NO_EPOCH, Math.min(maxBytes, MAX_READ_BYTES)),
-                        true);
-        fetched.release();
-        return fetched.bytes();
-    }
-
-    private ReadResult read(BatchReader reader, long offset, long offsets) {
-        try (reader) {
-            return reader.read(offset, offsets);
-        } catch (IOException e) {
-            LOG.error("Failed to read {} for share groups", partition.id(), e);
-            return new ReadResult.Failed(Errors.KAFKA_STORAGE_ERROR);
-        }
+        Read read = reader.read(offset, Math.min(maxBytes, MAX_READ_BYTES));
+        read.release();
+        return read instanceof Found found ? found.region().bytes() : 0;
     }
 
     @Override
@@ -148,45 +156,16 @@ final class LeaderLog implements SourceLog, PendingFetch {
 
     @Override
     public void find(OffsetQuery query, Consumer<FoundOffset> callback) {
-        new OffsetLookup(shard, partition, query, LOOKUP_TIMEOUT_MS, callback).start();
-    }
-
-    // ---- changes
-
-    @Override
-    public void listen(Runnable newListener) {
-        listener = newListener;
-        watch();
-    }
-
-    private void watch() {
-        if (isClosed)
-            return;
-        isWatched = partition.addPendingFetch(this);
-        if (!isWatched)
-            poll = shard.schedule(POLL_MS, () -> {
-                listener.run();
-                watch();
-            });
+        new OffsetLookup(partition.shard(), partition, query, LOOKUP_TIMEOUT_MS, callback).start();
     }
 
     @Override
-    public void wake() {
-        if (isCallScheduled)
-            return;
-        isCallScheduled = true;
-        shard.execute(() -> {
-            isCallScheduled = false;
-            if (!isClosed)
-                listener.run();
-        });
+    public void listen(Runnable listener) {
+        reader.listen(listener);
     }
 
     @Override
     public void close() {
-        isClosed = true;
-        poll.cancel();
-        if (isWatched)
-            partition.removePendingFetch(this);
+        reader.close();
     }
 }

@@ -11,7 +11,11 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.task.Outcome;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.cold.ColdReader;
+import io.tidemark.replication.fetch.LeaderReader;
+import io.tidemark.replication.fetch.LogScanner;
 import io.tidemark.replication.request.LeaderResponse;
+import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.sim.LoggedLines;
 import io.tidemark.sim.SeededRandomness;
 import java.nio.ByteBuffer;
@@ -102,17 +106,18 @@ class DeadLetterWriterTest {
         appendWords(0, "a");
         appendWords(0, "b");
         fixture.lead(OTHER, SOURCE, 0);
-        List<SourceRecords.Result> results = new ArrayList<>();
+        List<LogScanner.Loaded> results = new ArrayList<>();
 
         fixture.on(SOURCE, 0, partition -> {
             partition.fetching().fetched(Objects.requireNonNull(partition.fetching().nextFetch()),
                     new LeaderResponse(Errors.NONE, 1, 0, new EpochEndOffset(0, 1), ByteBuffer.allocate(0)));
             assertThat(partition.isLogHeld()).isTrue();
-            new SourceRecords(fixture.replicas, Runnable::run).read(partition.id(),
-                    new RecordCopier.Wanted(0, 0, 1_000, 1_000), results::add);
+            new LogScanner(new LeaderReader(partition, PartitionFetch.NO_EPOCH), Runnable::run).load(0, 1_000,
+                    ColdReader::background, _ -> true, results::add);
         });
 
-        assertThat(results).containsExactly(new SourceRecords.Result.Unavailable());
+        fixture.passMs(1);
+        assertThat(results).containsExactly(new LogScanner.Unavailable());
     }
 
     @Test

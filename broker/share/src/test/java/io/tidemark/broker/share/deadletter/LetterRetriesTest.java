@@ -33,7 +33,7 @@ class LetterRetriesTest {
     final LoggedLines warnings = new LoggedLines(LetterQueue.class);
 
     @RegisterExtension
-    final LoggedLines damages = new LoggedLines(SourceRecords.class);
+    final LoggedLines damages = new LoggedLines(RecordCopier.class);
 
     private final DeadLetterFixture fixture = new DeadLetterFixture();
 

@@ -1,22 +1,16 @@
 package io.tidemark.broker.share.deadletter;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.common.port.Disk;
-import io.tidemark.common.port.DiskFile;
-import io.tidemark.replication.record.LogRegion;
+import io.tidemark.replication.fetch.LogScanner;
 import io.tidemark.replication.record.RecordBatch;
-import io.tidemark.replication.record.SharedFile;
-import io.tidemark.sim.SimulatedDisk;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -30,14 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordCopierTest {
     private static final int ANY_SIZE = 1_000_000;
-
-    private static LogRegion region(ByteBuffer... batches) throws IOException {
-        SimulatedDisk disk = new SimulatedDisk(1);
-        DiskFile file = disk.open(Path.of("/log"), Disk.Mode.APPEND);
-        for (ByteBuffer each : batches)
-            file.append(each.duplicate());
-        return new LogRegion(new SharedFile(file), 0, (int) file.size(), Long.MAX_VALUE);
-    }
 
     /** A batch with records only at these offsets, as compaction leaves it. */
     private static ByteBuffer batch(Compression compression, int valueBytes, long... offsets) {
@@ -57,10 +43,17 @@ class RecordCopierTest {
         return sizes;
     }
 
-    private static RecordCopier run(RecordCopier.Wanted wanted, ByteBuffer... batches) throws Exception {
+    private static RecordCopier run(RecordCopier.Wanted wanted, ByteBuffer... batches) {
         RecordCopier copier = new RecordCopier(wanted);
-        copier.run(region(batches));
+        for (ByteBuffer each : batches) {
+            if (!copier.visit(new RecordBatch().wrap(each, 0)))
+                break;
+        }
         return copier;
+    }
+
+    private static long endOffset(RecordCopier copier) {
+        return copier.endOffset(new TopicPartition("t", 0), new LogScanner.Advanced(1));
     }
 
     @Test
@@ -68,16 +61,7 @@ class RecordCopierTest {
         RecordCopier copier = run(new RecordCopier.Wanted(4, 12, ANY_SIZE, ANY_SIZE),
                 batch(Compression.NONE, 1, 3, 5), batch(Compression.gzip().build(), 1, 9, 10, 14));
         assertThat(copied(copier)).containsExactly(Map.entry(5L, 3), Map.entry(9L, 3), Map.entry(10L, 4));
-        assertThat(copier.nextOffset()).isGreaterThan(12);
-    }
-
-    @Test
-    void theContentOfAnIncompleteBatchIsLeftToTheNextRead() throws Exception {
-        ByteBuffer cut = batch(Compression.NONE, 50, 1, 2);
-        RecordCopier copier = run(new RecordCopier.Wanted(0, 2, ANY_SIZE, ANY_SIZE),
-                batch(Compression.NONE, 50, 0), cut.slice(0, cut.remaining() - 1));
-        assertThat(copied(copier)).containsOnlyKeys(0L);
-        assertThat(copier.nextOffset()).isOne();
+        assertThat(endOffset(copier)).isGreaterThan(12);
     }
 
     @ParameterizedTest
@@ -87,7 +71,7 @@ class RecordCopierTest {
         RecordCopier copier = run(new RecordCopier.Wanted(0, 2, 500, ANY_SIZE),
                 batch(compression, 10, 0), batch(compression, 10_000, 1), batch(compression, 10, 2));
         assertThat(copied(copier)).containsOnlyKeys(0L);
-        assertThat(copier.nextOffset()).isOne();
+        assertThat(endOffset(copier)).isOne();
         assertThat(copier.isFirstTooLarge()).isFalse();
         assertThat(run(new RecordCopier.Wanted(1, 2, 500, ANY_SIZE), batch(compression, 10_000, 1, 2))
                 .isFirstTooLarge()).isTrue();
@@ -108,7 +92,7 @@ class RecordCopierTest {
         RecordCopier copier = run(new RecordCopier.Wanted(0, 9, ANY_SIZE, 250),
                 batch(Compression.NONE, 100, 0, 1, 2, 3, 4));
         assertThat(copied(copier)).containsOnlyKeys(0L, 1L, 2L);
-        assertThat(copier.nextOffset()).isEqualTo(3);
+        assertThat(endOffset(copier)).isEqualTo(3);
     }
 
     /** Each byte of the records is set to values that are hostile as lengths; the checksum is right. */
@@ -125,17 +109,7 @@ class RecordCopierTest {
             RecordCopier copier = run(new RecordCopier.Wanted(0, 2, ANY_SIZE, ANY_SIZE), bad,
                     batch(Compression.NONE, 1, 2));
             assertThat(copied(copier)).containsEntry(2L, 3);
-            assertThat(copier.nextOffset()).isEqualTo(3);
+            assertThat(endOffset(copier)).isEqualTo(3);
         }
-    }
-
-    @Test
-    void damageIsReportedAtItsPosition() {
-        ByteBuffer first = batch(Compression.NONE, 1, 0);
-        ByteBuffer damaged = batch(Compression.NONE, 1, 1);
-        damaged.put(damaged.limit() - 1, (byte) 9);
-        assertThatThrownBy(() -> run(new RecordCopier.Wanted(0, 1, ANY_SIZE, ANY_SIZE), first, damaged))
-                .isInstanceOfSatisfying(RecordCopier.DamagedBatch.class,
-                        e -> assertThat(e.position()).isEqualTo(first.remaining()));
     }
 }

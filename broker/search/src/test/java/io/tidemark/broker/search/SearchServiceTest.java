@@ -3,6 +3,11 @@ package io.tidemark.broker.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.TestBroker;
+import io.tidemark.common.status.ScanGap;
+import io.tidemark.common.status.ScanRange;
+import io.tidemark.common.status.ScanRequest;
+import io.tidemark.common.status.ScannedRange;
+import io.tidemark.sim.SimulatedClock;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +21,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class LeaderReadsTest {
+class SearchServiceTest {
     private static final String TOPIC = "orders";
 
     @Test
@@ -29,14 +34,23 @@ class LeaderReadsTest {
                     .setPartitionData(List.of(new PartitionProduceData().setRecords(batch))));
             broker.sendAndReceive(ApiKeys.PRODUCE, 9, produce);
             broker.evict(TOPIC);
-            LeaderReads reads = new LeaderReads(broker.host,
-                    Objects.requireNonNull(broker.images.get().topics().topic(TOPIC)), true, 1 << 20);
+            ScanStep.Source source = SearchService.source(broker.host,
+                    Objects.requireNonNull(broker.images.get().topics().topic(TOPIC)), true);
 
-            assertThat(reads.read(0, 0)).isEqualTo(new BatchSource.Obstacle("its disk is busy"));
+            assertThat(step(source, 1 << 20).getObstacle()).isEqualTo("its disk is busy");
 
             broker.releaseLoads();
-            assertThat(reads.read(0, 0)).isInstanceOfSatisfying(BatchSource.ReadBatches.class,
-                    read -> assertThat(read.bytes().remaining()).isEqualTo(batch.sizeInBytes()));
+            assertThat(step(source, 1 << 20).getMatchesList()).hasSize(1);
+            assertThat(step(source, batch.sizeInBytes() - 1).getGapsList()).singleElement()
+                    .returns(1L, ScanGap::getTo).extracting(ScanGap::getReason).asString()
+                    .startsWith("the batch has more than");
         }
+    }
+
+    private static ScannedRange step(ScanStep.Source source, int maxBatchBytes) {
+        ScanRequest request = ScanRequest.newBuilder().addRanges(ScanRange.newBuilder().setTo(1)).build();
+        return new ScanStep(request, source,
+                new RecordMatcher(request.getFilter(), new ScanStepTest.ReversingDecoder()),
+                new SimulatedClock(), maxBatchBytes).run().getRanges(0);
     }
 }

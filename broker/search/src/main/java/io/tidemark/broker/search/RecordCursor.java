@@ -18,7 +18,7 @@ import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 
 /** Points at one record of a batch after the other, without allocating anything for it. */
-final class BatchCursor {
+final class RecordCursor {
     private static final int MAX_HEADERS = 10_000;
     private static final int MAX_PREVIEW_HEADERS = 20;
 
@@ -35,7 +35,7 @@ final class BatchCursor {
     private long timestampDelta;
     private int headerCount;
 
-    BatchCursor(int maxBytes) {
+    RecordCursor(int maxBytes) {
         this.maxBytes = maxBytes;
     }
 

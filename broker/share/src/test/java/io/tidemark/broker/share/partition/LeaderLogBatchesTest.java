@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
+import io.tidemark.replication.fetch.LeaderReader;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.record.SharedFile;
 import io.tidemark.sim.SimulatedDisk;
@@ -19,7 +20,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class BatchReaderTest {
+class LeaderLogBatchesTest {
     private DiskFile file;
 
     @BeforeEach
@@ -34,11 +35,8 @@ class BatchReaderTest {
     }
 
     private ReadResult read(long regionBytes, long firstOffset, long offsets) throws IOException {
-        try (BatchReader reader = new BatchReader(
-                new LogRegion(new SharedFile(file).retain(), 0, (int) regionBytes, Long.MAX_VALUE),
-                List.of())) {
-            return reader.read(firstOffset, offsets);
-        }
+        LogRegion region = new LogRegion(new SharedFile(file), 0, (int) regionBytes, Long.MAX_VALUE);
+        return LeaderLog.firstBatches(new LeaderReader.Found(region, List.of()), firstOffset, offsets);
     }
 
     private static List<Long> firstOffsets(ReadResult result) {
@@ -70,7 +68,7 @@ class BatchReaderTest {
 
     @Test
     void readsALargeBatchWholeAndLeavesOutAPartialOne() throws IOException {
-        append(0, 10 * BatchReader.FIRST_READ_BYTES);
+        append(0, 40 << 10);
         append(2, 10);
 
         assertThat(firstOffsets(read(file.size() - 1, 0, 100))).containsExactly(0L);

@@ -6,12 +6,14 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.status.BackupPart;
 import io.tidemark.common.status.BackupRequest;
 import io.tidemark.common.status.BackupResponse;
+import io.tidemark.common.status.JobProgress;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.StatusParts;
 import io.tidemark.common.wire.NodeStatusBody;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -126,5 +128,34 @@ public final class BrokerSteps {
             return response;
         String message = "Broker " + broker + ": " + response.getError();
         throw response.getRetriable() ? new TransientFailure(message) : new IOException(message);
+    }
+
+    /** Adds up the progress of a step on all brokers as that of a job. Used by the thread of that job. */
+    static final class StepProgress {
+        private final BackupJob job;
+        private final boolean isSizeKnown;
+        private final Map<Integer, JobProgress> byBroker = new HashMap<>();
+
+        StepProgress(BackupJob job) {
+            this.job = job;
+            isSizeKnown = job.progress().getTotalBytes() > 0;
+        }
+
+        /** A response without progress is the broker's last; it has then done all that it expected. */
+        void update(int broker, BackupResponse response) {
+            if (response.hasProgress())
+                byBroker.put(broker, response.getProgress());
+            else
+                byBroker.computeIfPresent(broker,
+                        (_, last) -> last.toBuilder().setDoneBytes(sizeOf(last)).build());
+            job.advanceTo(byBroker.values().stream().mapToLong(JobProgress::getDoneBytes).sum());
+            if (!isSizeKnown && byBroker.values().stream().anyMatch(each -> each.getTotalBytes() > 0))
+                job.expect(byBroker.values().stream().mapToLong(StepProgress::sizeOf).sum());
+        }
+
+        /** The total may be an estimate. */
+        private static long sizeOf(JobProgress progress) {
+            return Math.max(progress.getDoneBytes(), progress.getTotalBytes());
+        }
     }
 }

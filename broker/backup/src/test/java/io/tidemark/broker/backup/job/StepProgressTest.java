@@ -17,7 +17,7 @@ class StepProgressTest {
     @Test
     void theEstimatesOfTheBrokersGiveAPhaseItsSize() {
         BackupJob job = new BackupJob(new SimulatedClock());
-        StepProgress progress = new StepProgress(job);
+        BrokerSteps.StepProgress progress = new BrokerSteps.StepProgress(job);
         progress.update(1, at(10, 100));
         progress.update(2, at(70, 50));
         progress.update(3, at(1, 30));

@@ -13,7 +13,9 @@ import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.LogLimiter;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -32,11 +34,15 @@ public final class DeadLetterWriter implements DeadLetters {
     /** The pause for letters that cannot be written until an operator acts. */
     static final int HOLD_MS = 5_000;
 
+    /** The pause after a topic was created: it is in this broker's metadata a moment later. */
+    static final int CREATION_MS = 200;
+
     private final Shard shard;
     private final MetadataCache images;
     private final DeadLetterTopics topics;
     private final LetterQueue.Services services;
-    private final MissingTopics missing;
+    private final TopicCreator creator;
+    private final Map<String, List<PendingLetters>> byMissingTopic = new HashMap<>();
     private final Map<TopicIdPartition, LetterQueue> queues = new HashMap<>();
 
     /**
@@ -56,7 +62,7 @@ public final class DeadLetterWriter implements DeadLetters {
                 new CopyBudget(), new LetterAppends(images, replicas, peers, clock, io),
                 new DeadLetterCounts(shard, topics::hasTopic), new LetterObstacles(),
                 new LogLimiter<>(clock, WARNING_MS, MAX_WARNINGS));
-        missing = new MissingTopics(shard, creator, this::route, this::hold);
+        this.creator = creator;
     }
 
     /** Returns the counts of letters by group. */
@@ -92,11 +98,23 @@ public final class DeadLetterWriter implements DeadLetters {
                 services.obstacles().remove(letters);
                 letters.end();
             }
-            case Destination.Missing(CreatableTopic topic) -> missing.add(topic, letters);
+            case Destination.Missing(CreatableTopic topic) -> awaitCreation(topic, letters);
             case Destination.Unusable(String why) -> hold(letters, why);
             case Destination.Found found ->
                 queues.computeIfAbsent(found.partition(), this::queue).add(letters);
         }
+    }
+
+    /** The first letters that miss a topic ask for it, and later ones wait with them. */
+    private void awaitCreation(CreatableTopic topic, PendingLetters letters) {
+        List<PendingLetters> waiting = byMissingTopic.computeIfAbsent(topic.name(), _ -> new ArrayList<>());
+        waiting.add(letters);
+        if (waiting.size() > 1)
+            return;
+        creator.create(List.of(topic), null, result -> shard.schedule(CREATION_MS, () -> {
+            byMissingTopic.remove(topic.name());
+            waiting.forEach(result.isRefused() ? each -> hold(each, result.problem()) : this::route);
+        }));
     }
 
     private LetterQueue queue(TopicIdPartition partition) {

@@ -4,7 +4,7 @@
  *
  * <pre>
  *   the leader of a share partition
- *      | write                                      a missing topic --> {@link io.tidemark.broker.share.deadletter.MissingTopics}
+ *      | write                                      a missing topic --> is created first
  *      v                                                                    | CreateTopics
  *   {@link io.tidemark.broker.share.deadletter.DeadLetterWriter} --by dead-letter partition--> {@link io.tidemark.broker.share.deadletter.LetterQueue}
  *                                                        |  one batch at a time, with contents from {@link io.tidemark.broker.share.deadletter.RecordCopier}

@@ -12,14 +12,18 @@ import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metrics.MetricFamily;
+import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -117,7 +121,27 @@ public final class SharePartitions {
     }
 
     public MetricSource metrics() {
-        return new BacklogMetrics(byShard.values());
+        return this::addBacklogs;
+    }
+
+    /** Sums up the {@link Backlog} of each share group on this broker. A group without one has no series. */
+    private void addBacklogs(MetricPage page) throws InterruptedException {
+        MetricFamily blocked = page.gauge("tidemark_share_blocked_records",
+                "Records that wait for an earlier record of their key.", "group");
+        MetricFamily backingOff = page.gauge("tidemark_share_backing_off_records",
+                "Records that wait for a retry.", "group");
+        MetricFamily full = page.gauge("tidemark_share_full_partitions",
+                "Partitions in which so many records wait that no further ones are read.", "group");
+        Map<String, List<Backlog>> byGroup = new TreeMap<>();
+        for (ShardSharePartitions shard : byShard.values())
+            shard.readBacklogs().forEach(
+                    each -> byGroup.computeIfAbsent(each.getKey(), _ -> new ArrayList<>())
+                            .add(each.getValue()));
+        byGroup.forEach((group, backlogs) -> {
+            blocked.add(backlogs.stream().mapToLong(Backlog::blocked).sum(), group);
+            backingOff.add(backlogs.stream().mapToLong(Backlog::backingOff).sum(), group);
+            full.add(backlogs.stream().filter(Backlog::isFull).count(), group);
+        });
     }
 
     /** Returns how long consumers of a group may keep records. */

@@ -5,6 +5,8 @@ import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.ShareStateStore.SummaryResult;
 import io.tidemark.broker.share.StateUpdate;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
@@ -42,6 +44,9 @@ final class StateWriter {
      */
     private record PendingWrite(StateUpdate update, List<RecordRun> givenUp, long changes, long sentMs) {}
 
+    /** An acknowledgement that waits until a number of changes is stored. */
+    private record Confirmation(long changes, Consumer<Errors> callback) {}
+
     private final SharePartitionId id;
     private final SourceLog log;
     private final SharePartition.Ports ports;
@@ -49,7 +54,9 @@ final class StateWriter {
     private final Callbacks callbacks;
     private final int stateEpoch;
     private final Succession succession;
-    private final Confirmations confirmations = new Confirmations();
+
+    /** Limited by the sessions, each of which has one request at a time. */
+    private final Deque<Confirmation> confirmations = new ArrayDeque<>();
     private long storedChanges;
     private long storedStartOffset;
     private boolean isWriting;
@@ -119,7 +126,7 @@ final class StateWriter {
 
     /** Calls back once no failure can undo the changes so far, or when they could not be stored. */
     void whenStored(Consumer<Errors> callback) {
-        confirmations.add(records.changes(), callback);
+        confirmations.add(new Confirmation(records.changes(), callback));
         scheduleIsolationCheck();
     }
 
@@ -131,7 +138,7 @@ final class StateWriter {
         ports.shard().schedule(ISOLATION_CHECK_MS, () -> {
             isIsolationCheckScheduled = false;
             if (!confirmations.isEmpty() && log.redirectIfIsolated())
-                confirmations.answerAll(Errors.NOT_LEADER_OR_FOLLOWER);
+                answer(Long.MAX_VALUE, Errors.NOT_LEADER_OR_FOLLOWER);
             scheduleIsolationCheck();
         });
     }
@@ -145,7 +152,7 @@ final class StateWriter {
     /** Confirms what is stored, unless an earlier leader may still give out the same records. */
     private void confirm() {
         if (succession.mayConfirm(ports.nowMs())) {
-            confirmations.answer(storedChanges, Errors.NONE);
+            answer(storedChanges, Errors.NONE);
             return;
         }
         if (isConfirmScheduled || confirmations.isEmpty())
@@ -156,6 +163,12 @@ final class StateWriter {
             confirm();
             callbacks.mayBeIdle().run();
         });
+    }
+
+    /** Answers the acknowledgements that waited for at most so many changes. */
+    private void answer(long changes, Errors error) {
+        while (!confirmations.isEmpty() && confirmations.element().changes() <= changes)
+            confirmations.remove().callback().accept(error);
     }
 
     /** Writes in a task of its own, so that the write has the changes of all requests of this turn. */
@@ -187,7 +200,7 @@ final class StateWriter {
         else {
             LOG.debug("Failed to write the state of {}: {}", id, error);
             records.notStored(write.update());
-            confirmations.answer(write.changes(), Errors.COORDINATOR_NOT_AVAILABLE);
+            answer(write.changes(), Errors.COORDINATOR_NOT_AVAILABLE);
             isWriting = true;
             ports.shard().schedule(SharePartition.RETRY_MS, this::write);
         }
@@ -233,6 +246,6 @@ final class StateWriter {
     /** Stops writing, and fails the acknowledgements that wait. */
     void end(Errors why) {
         isEnded = true;
-        confirmations.answerAll(why);
+        answer(Long.MAX_VALUE, why);
     }
 }

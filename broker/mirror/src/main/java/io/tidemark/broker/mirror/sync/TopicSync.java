@@ -101,11 +101,11 @@ final class TopicSync {
                 .changes(configs);
         if (changes.isEmpty() && partitionCount(topic.name(), image) >= topic.partitions().size())
             return Optional.empty();
+        // An operator may delete the copy before the controller has this change, which then creates it again.
         SourceTopicDefinition.Builder definition = SourceTopicDefinition.newBuilder().setName(topic.name())
-                .setPartitionCount(topic.partitions().size()).addAllConfigs(changes);
+                .setPartitionCount(topic.partitions().size()).addAllConfigs(changes)
+                .setReplicationFactor(round.replicasHere(topic, image));
         TopicImage copy = image.topics().topic(topic.name());
-        if (copy == null)
-            definition.setReplicationFactor(round.replicasHere(topic, image));
         MirroredTopicChanged state = copy == null ? null : image.mirrors().topic(copy.id());
         // A source that is upgraded gives ids to topics whose copies have none.
         if (!topic.topicId().equals(Uuid.ZERO_UUID)

@@ -17,6 +17,7 @@ import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorCreation;
 import io.tidemark.common.mirror.MirrorDeletion;
 import io.tidemark.common.mirror.MirrorFinding;
+import io.tidemark.common.mirror.MirrorRecopy;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.resource.PatternType;
@@ -288,6 +290,25 @@ class SyncRoundTest {
         assertThat(SyncRound.check(world.here, world.admin(world.worker.mirror())).getFindingsList())
                 .filteredOn(MirrorFinding::getBlocking).extracting(MirrorFinding::getName)
                 .containsExactly("own");
+    }
+
+    @Test
+    void aCopyThatIsDeletedWhileItsChangeIsOnTheWayComesBackWithAllItsReplicas() {
+        source.create("wide").replicas = 3;
+        world.synchronize();
+        world.runFor(1_000);
+        source.topic("wide").partitions++;
+        ClusterImage withCopy = world.image;
+        world.change(MirrorChange.newBuilder()
+                .setRecopy(MirrorRecopy.newBuilder().addTopicIds(UuidValues.of(world.topic("wide").id()))));
+        source.beforeAnswer = request -> {
+            if (request instanceof DescribeConfigsRequestData) {
+                world.images.set(withCopy);
+                source.beforeAnswer = _ -> {};
+            }
+        };
+        world.synchronize();
+        assertThat(world.topic("wide").partitions().get(0).replicas().size()).isEqualTo(3);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import java.util.ArrayList;
@@ -122,12 +123,6 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
         return count;
     }
 
-    /** The partition of a key, by the same hash as in Kafka. */
-    public static int partitionOf(String key, int partitions) {
-        int hash = key.hashCode();
-        return (hash == Integer.MIN_VALUE ? 0 : Math.abs(hash)) % partitions;
-    }
-
     /**
      * Runs a request on the coordinator of a key.
      *
@@ -146,12 +141,12 @@ public final class CoordinatorRuntime<M extends StateMachine<S, R>, S, R> {
     public @Nullable TopicPartition partitionOf(String key) {
         TopicImage topic = images.get().topics().topic(kind.topic());
         return topic == null ? null
-                : new TopicPartition(kind.topic(), partitionOf(key, topic.partitions().size()));
+                : new TopicPartition(kind.topic(), TopicsImage.partitionOf(key, topic.partitions().size()));
     }
 
     private void submit(String key, Operation<M, S, R> work, Consumer<Errors> refused) {
         TopicImage topic = images.get().topics().topic(kind.topic());
-        int number = topic == null ? -1 : partitionOf(key, topic.partitions().size());
+        int number = topic == null ? -1 : TopicsImage.partitionOf(key, topic.partitions().size());
         if (topic == null || images.mayHaveSuccessor(topic.partitions().get(number))
                 || images.isLeaderStale(topic, number) || isHandedOver(topic, number)) {
             refused.accept(Errors.NOT_COORDINATOR);

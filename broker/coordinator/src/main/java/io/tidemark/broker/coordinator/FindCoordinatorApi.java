@@ -11,6 +11,7 @@ import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.metadata.record.Listener;
 import java.util.List;
 import java.util.Optional;
@@ -101,7 +102,7 @@ public final class FindCoordinatorApi
                             + InternalTopics.remedy(name))
                     .orElse(""));
         }
-        int partition = CoordinatorRuntime.partitionOf(key, topic.partitions().size());
+        int partition = TopicsImage.partitionOf(key, topic.partitions().size());
         PartitionImage known = topic.partitions().get(partition);
         // After three errors in a row librdkafka stops asking, and its send_offsets_to_transaction hangs.
         int leader = images.isLeaderStale(topic, partition) || images.isIsolatedLeader(known)

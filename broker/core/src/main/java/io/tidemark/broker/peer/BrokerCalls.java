@@ -1,11 +1,13 @@
 package io.tidemark.broker.peer;
 
 import io.tidemark.broker.net.link.BrokerConnector;
+import io.tidemark.broker.net.link.LinkPool;
+import io.tidemark.broker.net.link.LinkPool.LinkTarget;
+import io.tidemark.broker.net.link.RequestQueue;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.port.Shard;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
@@ -20,14 +22,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BrokerCalls implements Peers {
 
+    /** The maximum number of requests that wait to be sent to a broker; further ones fail at once. */
+    static final int MAX_UNSENT = 1_000;
+
     /** How often, in milliseconds, to check whether a broker with pending requests still has its address. */
     static final int ADDRESS_CHECK_MS = 250;
 
     private final Shard shard;
     private final BrokerAddresses addresses;
-    private final BrokerConnector connector;
-    private final Map<Integer, PendingCalls> byBroker = new HashMap<>();
-    private final Set<PendingCalls> checkedPeriodically = new HashSet<>();
+    private final LinkPool links;
+
+    /** The address of each broker when the last request was sent to it. */
+    private final Map<Integer, Listener> lastAddresses = new HashMap<>();
+
+    private final Set<RequestQueue> checkedPeriodically = new HashSet<>();
     private boolean isClosed;
 
     /**
@@ -40,49 +48,54 @@ public final class BrokerCalls implements Peers {
     public BrokerCalls(Shard shard, BrokerAddresses addresses, BrokerConnector connector) {
         this.shard = shard;
         this.addresses = addresses;
-        this.connector = connector;
+        links = new LinkPool(shard, (broker, listener) -> {
+            Listener address = lastAddresses.get(broker);
+            return address == null ? null
+                    : connector.open(broker, address.getHost(), address.getPort(), listener);
+        }, LinkPool.UNLIMITED, LinkPool.UNLIMITED, _ -> {});
     }
 
     @Override
     public void send(int brokerId, short version, ApiMessage request, int timeoutMs,
             Consumer<@Nullable ApiMessage> callback) {
         try {
-            shard.execute(() -> ask(brokerId, new PendingCalls.Call(version, request, callback), timeoutMs));
+            shard.execute(() -> ask(brokerId, version, request, timeoutMs, callback));
         } catch (RejectedExecutionException full) {
             callback.accept(null);
         }
     }
 
-    private void ask(int brokerId, PendingCalls.Call call, int timeoutMs) {
-        Listener address = addresses.of(brokerId).orElse(null);
-        PendingCalls calls = byBroker.get(brokerId);
-        if (calls != null && (address == null || !calls.isTo(address))) {
-            calls.end("the broker is no longer available");
-            calls = null;
-        }
-        if (address == null || isClosed) {
-            call.complete(null);
+    private void ask(int brokerId, short version, ApiMessage request, int timeoutMs,
+            Consumer<@Nullable ApiMessage> callback) {
+        if (!checkAddress(brokerId) || isClosed) {
+            callback.accept(null);
             return;
         }
-        if (calls == null) {
-            calls = new PendingCalls(shard, brokerId, address, () -> byBroker.remove(brokerId));
-            byBroker.put(brokerId, calls);
-            calls.open(connector);
-        }
-        calls.enqueue(call, timeoutMs);
-        scheduleCheck(brokerId, calls);
+        RequestQueue link = links.share(new LinkTarget(brokerId, null), 1);
+        if (link.unsentCount() >= MAX_UNSENT)
+            callback.accept(null);
+        else
+            link.send(version, request, timeoutMs, callback::accept, _ -> callback.accept(null));
+        scheduleCheck(brokerId, link);
     }
 
-    /** Checks periodically, while requests are pending, whether the broker still has its address. */
-    private void scheduleCheck(int brokerId, PendingCalls calls) {
-        if (!calls.hasPending() || !checkedPeriodically.add(calls))
+    /** Closes the connection to a broker whose address has changed, and returns whether the broker has an address. */
+    private boolean checkAddress(int brokerId) {
+        Listener address = addresses.of(brokerId).orElse(null);
+        Listener last = address == null ? lastAddresses.remove(brokerId) : lastAddresses.put(brokerId, address);
+        if (last != null && !last.equals(address))
+            links.linksTo(broker -> broker == brokerId)
+                    .forEach(link -> link.end("the broker is no longer available"));
+        return address != null;
+    }
+
+    private void scheduleCheck(int brokerId, RequestQueue link) {
+        if (link.load() == 0 || !checkedPeriodically.add(link))
             return;
         shard.schedule(ADDRESS_CHECK_MS, () -> {
-            checkedPeriodically.remove(calls);
-            if (addresses.of(brokerId).filter(calls::isTo).isPresent())
-                scheduleCheck(brokerId, calls);
-            else
-                calls.end("the broker is no longer available");
+            checkedPeriodically.remove(link);
+            if (checkAddress(brokerId))
+                scheduleCheck(brokerId, link);
         });
     }
 
@@ -90,11 +103,11 @@ public final class BrokerCalls implements Peers {
     public void close() {
         shard.requireOwner(this);
         isClosed = true;
-        List.copyOf(byBroker.values()).forEach(each -> each.end("this broker is shutting down"));
+        links.linksTo(_ -> true).forEach(link -> link.end("this broker is shutting down"));
     }
 
     @Override
     public String toString() {
-        return "the calls to " + byBroker.size() + " brokers";
+        return "the calls to " + lastAddresses.size() + " brokers";
     }
 }

@@ -1,15 +1,19 @@
 /**
- * Requests of this broker to other brokers and to itself, in Kafka's protocol, on the inter-broker listener.
+ * The client inside the broker: its requests to other brokers and to itself, in Kafka's protocol, on the inter-broker
+ * listener.
  *
  * <pre>
- *   a caller on any thread -> {@link io.tidemark.broker.peer.BrokerCalls} -> {@link io.tidemark.broker.peer.PendingCalls} -> the other broker
+ *   {@link io.tidemark.broker.peer.BrokerClient}   finds the leader or the coordinator, retries, and writes batches
+ *   {@link io.tidemark.broker.peer.BrokerCalls}    sends a request to a broker once, from any thread
+ *   {@link io.tidemark.broker.net.link.RequestQueue}   queues the requests of one connection, and times them out
  * </pre>
  *
- * <p><b>Failures.</b> Nothing is retried here. When a connection closes, all its pending requests fail, and the next
- * request opens a new one. The caller decides whether to retry.
+ * <p><b>Failures.</b> When a connection closes, all its pending requests fail, and the next request opens a new one.
  *
- * <p><b>Order.</b> A broker answers the requests of a connection in their order, so a slow request delays those
- * behind it. Requests that may be slow therefore use their own {@code BrokerCalls}, and so their own connections.
+ * <p><b>Separate connections.</b> A broker answers the requests of a connection in their order. If a request waits for
+ * one whose response is behind its own, neither ends before a timeout: a transactional write waits for its verification,
+ * and that for the markers of the last transaction. So each kind of request has its own {@code BrokerCalls}, and with it
+ * its own connections. That also keeps a request that waits for records or replicas from delaying those of other kinds.
  */
 @NullMarked
 package io.tidemark.broker.peer;

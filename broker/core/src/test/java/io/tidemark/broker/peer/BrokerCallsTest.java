@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
+import io.tidemark.broker.net.link.RequestQueue;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
@@ -198,7 +199,7 @@ class BrokerCallsTest {
 
     @Test
     void numberOfUnsentRequestsIsLimited() {
-        for (int i = 0; i < PendingCalls.MAX_UNSENT; i++)
+        for (int i = 0; i < BrokerCalls.MAX_UNSENT; i++)
             send("waits");
         assertThat(results).isEmpty();
         send("one more");
@@ -254,7 +255,7 @@ class BrokerCallsTest {
 
     @Test
     void sizeOfAMergedRequestIsLimited() {
-        String quarter = "t".repeat(PendingCalls.FULL_MERGED_BYTES / 4);
+        String quarter = "t".repeat(RequestQueue.FULL_MERGED_BYTES / 4);
         for (int i = 0; i < 50; i++)
             calls.send(PEER, (short) 5, additions(Stream.of(quarter + i)), TIMEOUT_MS, _ -> {});
         passMs(0);

@@ -93,7 +93,7 @@ class ReplicaCopiesTest {
     private RepairResponse fetch(long from, long to, Integer... excluded) {
         shard.run(() -> copies.fetch(new RepairRequest(PARTITION, from, to, 1 << 20, Set.of(excluded)),
                 responses::add));
-        scheduler.runForMs(10L * CopySearch.TIMEOUT_MS, 100_000);
+        scheduler.runForMs(10L * ReplicaCopies.TIMEOUT_MS, 100_000);
         assertThat(responses).hasSize(1);
         return responses.removeFirst();
     }
@@ -192,7 +192,7 @@ class ReplicaCopiesTest {
                 copies.fetch(new RepairRequest(PARTITION, 0, 1, 1, Set.of()), responses::add);
         });
         assertThat(responses).containsExactly(new Unavailable());
-        scheduler.runForMs(10L * CopySearch.TIMEOUT_MS, 100_000);
+        scheduler.runForMs(10L * ReplicaCopies.TIMEOUT_MS, 100_000);
         assertThat(responses).hasSize(ReplicaCopies.MAX_REQUESTS + 1);
         responses.clear();
         answers.put(2, batches(0, 0));

@@ -7,13 +7,13 @@ import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.http.RecordCall;
 import io.tidemark.broker.net.DelegatedUser;
+import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.registry.validation.ValueSchemas;
 import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestCall;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.call.RestMetrics;
 import io.tidemark.broker.rest.client.Gateway;
-import io.tidemark.broker.rest.client.LinkDialer;
 import io.tidemark.broker.rest.client.UserLinks;
 import io.tidemark.broker.rest.describe.DescribeRoutes;
 import io.tidemark.broker.rest.queue.QueueRoutes;
@@ -58,8 +58,10 @@ final class RestApplication {
                 Math.clamp(heapBytes / HEAP_BYTES_PER_WORKER, 2, Math.max(2, shards)), MAX_WAITING_TASKS,
                 node.faults());
         EventLoopShard loop = loops.shard(0);
-        links = new UserLinks(loop, node.clock(), LinkDialer.of(loop, node), metrics,
-                heapBytes);
+        links = new UserLinks(loop, node.clock(), (broker, events) -> {
+            BrokerLink link = node.dial(loop, broker, events);
+            return link == null ? null : link.named(UserLinks.CLIENT_ID);
+        }, metrics, heapBytes);
         Gateway gateway = Gateway.of(node.config().nodeId(), loop, workers, node.clock(), links, metrics,
                 heapBytes);
         SchemaAccess schemas = new SchemaAccess(gateway, registry);

@@ -1,8 +1,8 @@
 package io.tidemark.broker.rest;
 
 import io.tidemark.broker.net.link.BrokerLink;
+import io.tidemark.broker.net.link.LinkPool.LinkDialer;
 import io.tidemark.broker.net.link.RequestLink;
-import io.tidemark.broker.rest.client.LinkDialer;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.ConsolePart;

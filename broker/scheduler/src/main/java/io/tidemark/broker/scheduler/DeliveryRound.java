@@ -1,9 +1,9 @@
 package io.tidemark.broker.scheduler;
 
 import io.tidemark.broker.api.FanOut;
+import io.tidemark.broker.peer.BrokerClient.WriteOutcome;
 import io.tidemark.broker.scheduler.DeliveryPlan.PlannedRecord;
 import io.tidemark.broker.scheduler.HeldTargets.DeliveryTarget;
-import io.tidemark.broker.scheduler.LaneProducer.WriteOutcome;
 import io.tidemark.broker.scheduler.ScheduleIndex.ClaimOutcome;
 import io.tidemark.broker.scheduler.ScheduleLookup.FoundRecord;
 import io.tidemark.broker.scheduler.ScheduleLookup.LookupResult;

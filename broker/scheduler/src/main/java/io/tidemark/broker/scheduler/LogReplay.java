@@ -1,6 +1,6 @@
 package io.tidemark.broker.scheduler;
 
-import io.tidemark.broker.coordinator.AwaitedResponse;
+import io.tidemark.broker.peer.AwaitedResponse;
 import io.tidemark.replication.fetch.LogScanner;
 import io.tidemark.replication.fetch.LogScanner.Advanced;
 import io.tidemark.replication.fetch.LogScanner.Unreadable;

@@ -10,7 +10,7 @@ import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.broker.replica.ShardReplicas;
-import io.tidemark.broker.rest.client.LinkDialer;
+import io.tidemark.broker.rest.client.UserLinks;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.access.AccessRight;
@@ -128,7 +128,7 @@ public final class ClientsService implements BrokerService {
             ShardSlices.read(each.shard(), SLICE, clients::open, (connection, _) -> {
                 ConnectionStatus status = connection.describe();
                 boolean isInternal = (connection.isDelegated()
-                        && !status.getClient().getClientId().equals(LinkDialer.CLIENT_ID))
+                        && !status.getClient().getClientId().equals(UserLinks.CLIENT_ID))
                         || (isBroker(status) && !ClientOrder.isTroubled(status));
                 if ((request.getIncludeInternal() || !isInternal)
                         && (!request.getOnlyTroubled() || ClientOrder.isTroubled(status))

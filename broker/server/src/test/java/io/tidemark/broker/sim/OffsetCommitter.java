@@ -1,6 +1,6 @@
 package io.tidemark.broker.sim;
 
-import io.tidemark.broker.coordinator.CoordinatorRuntime;
+import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedShard;
 import java.util.List;
@@ -42,7 +42,7 @@ final class OffsetCommitter {
         this.world = world;
         this.all = all;
         this.group = group;
-        partition = world.partitions.get(CoordinatorRuntime.partitionOf(group, world.partitions.size()));
+        partition = world.partitions.get(TopicsImage.partitionOf(group, world.partitions.size()));
         random = world.random.fork(group);
         shard = world.scheduler.shard(group);
         shard.execute(this::next);

@@ -1,7 +1,6 @@
 package io.tidemark.broker.sim;
 
 import io.tidemark.broker.access.Authorization;
-import io.tidemark.broker.coordinator.CoordinatorRuntime;
 import io.tidemark.broker.produce.BatchValidation.Invalid;
 import io.tidemark.broker.produce.BatchValidation.InvalidRecord;
 import io.tidemark.broker.produce.SchemaValidation;
@@ -14,6 +13,7 @@ import io.tidemark.broker.sim.ScheduleHistory.LoggedRecord;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.Events;
+import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.port.Clock;
 import io.tidemark.replication.log.PartitionLog;
@@ -255,7 +255,7 @@ public final class ScheduledRecords implements Workload {
 
     SimulatedPartition coordinatorOf(String transactionalId) {
         List<SimulatedPartition> all = partitions(Topic.TRANSACTION_STATE_TOPIC_NAME);
-        return all.get(CoordinatorRuntime.partitionOf(transactionalId, all.size()));
+        return all.get(TopicsImage.partitionOf(transactionalId, all.size()));
     }
 
     TransactionServer serverOf(ClusterBroker.Incarnation incarnation) {

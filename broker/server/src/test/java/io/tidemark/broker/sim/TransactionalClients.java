@@ -1,6 +1,6 @@
 package io.tidemark.broker.sim;
 
-import io.tidemark.broker.coordinator.CoordinatorRuntime;
+import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.partition.History;
 import io.tidemark.replication.partition.Partition;
@@ -110,7 +110,7 @@ final class TransactionalClients implements Workload {
 
     SimulatedPartition partitionOf(String topic, String key) {
         List<SimulatedPartition> all = partitions(topic);
-        return all.get(CoordinatorRuntime.partitionOf(key, all.size()));
+        return all.get(TopicsImage.partitionOf(key, all.size()));
     }
 
     SimulatedPartition coordinatorOf(String transactionalId) {

@@ -10,11 +10,11 @@ import io.tidemark.broker.backup.store.BlockKind;
 import io.tidemark.broker.backup.store.PartitionId;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SavedOffsets;
-import io.tidemark.broker.coordinator.CoordinatorRuntime;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.group.share.ShareGroups;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -77,7 +77,7 @@ final class OffsetLoader {
                 saved -> {
                     TopicImage topic = targets.get(saved.getTopicId());
                     if (topic != null
-                            && isLed.test(CoordinatorRuntime.partitionOf(saved.getGroup(),
+                            && isLed.test(TopicsImage.partitionOf(saved.getGroup(),
                                     own.partitions().size())))
                         commit(clamped(saved, ends), topic);
                 });

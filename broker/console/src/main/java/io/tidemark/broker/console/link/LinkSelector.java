@@ -2,14 +2,23 @@ package io.tidemark.broker.console.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.tidemark.broker.console.link.DelegatedLink.LinkKey;
+import io.tidemark.broker.net.link.LinkFailure;
+import io.tidemark.broker.net.link.LinkFailure.FailureKind;
+import io.tidemark.broker.net.link.LinkPool;
+import io.tidemark.broker.net.link.LinkPool.LinkTarget;
+import io.tidemark.broker.net.link.RequestQueue;
+import io.tidemark.broker.net.link.RequestQueue.LinkWatcher;
 import io.tidemark.common.admin.cluster.ClientTransport;
+import io.tidemark.common.port.Shard;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -24,12 +33,15 @@ import java.util.function.Function;
 import org.apache.kafka.common.network.ChannelState;
 import org.apache.kafka.common.network.NetworkReceive;
 import org.apache.kafka.common.network.NetworkSend;
+import org.apache.kafka.common.network.Send;
+import org.apache.kafka.common.network.TransferableChannel;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the place of a Kafka client's sockets. Owned by the thread that polls it, except for {@link #wakeup}. */
 final class LinkSelector implements ClientTransport.Connections {
+    private final Shard loop;
     private final LinkPool pool;
-    private final Function<InetSocketAddress, Optional<LinkKey>> brokers;
+    private final Function<InetSocketAddress, Optional<LinkTarget>> brokers;
     private final ResponseLimit limit;
     /** At most one for each request in flight, two for each connection, and a wakeup. */
     private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
@@ -38,22 +50,41 @@ final class LinkSelector implements ClientTransport.Connections {
     private final List<NetworkReceive> received = new ArrayList<>();
     private final Map<String, ChannelState> disconnected = new HashMap<>();
 
-    LinkSelector(LinkPool pool, Function<InetSocketAddress, Optional<LinkKey>> brokers, ResponseLimit limit) {
+    LinkSelector(Shard loop, LinkPool pool, Function<InetSocketAddress, Optional<LinkTarget>> brokers,
+            ResponseLimit limit) {
+        this.loop = loop;
         this.pool = pool;
         this.brokers = brokers;
         this.limit = limit;
     }
 
     /** One connection of the client. Its callbacks run on the event loop, and pass their results to the next poll. */
-    private final class LinkChannel implements DelegatedLink.Borrower {
+    private final class LinkChannel implements LinkWatcher {
         private final String id;
+        private final LinkTarget target;
         private final Queue<ByteBuffer> unanswered = new ArrayDeque<>();
         private boolean isReady;
         /** Owned by the event loop. */
-        private @Nullable DelegatedLink link;
+        private @Nullable RequestQueue link;
 
-        LinkChannel(String id) {
+        LinkChannel(String id, LinkTarget target) {
             this.id = id;
+            this.target = target;
+        }
+
+        void borrowLink() {
+            link = pool.borrow(target);
+            link.watch(this);
+        }
+
+        /** A response that is still to come would reach the link's next client. */
+        void returnLink() {
+            RequestQueue borrowed = Objects.requireNonNull(link);
+            borrowed.watch(_ -> {});
+            if (borrowed.isIdle())
+                pool.giveBack(borrowed);
+            else
+                borrowed.end("its client has closed it");
         }
 
         @Override
@@ -64,10 +95,10 @@ final class LinkSelector implements ClientTransport.Connections {
             });
         }
 
-        @Override
-        public void onResponse(ByteBuf frame) {
+        /** The frame is valid only during the call. */
+        void onResponse(ByteBuf frame) {
             if (frame.readableBytes() > limit.maxBytes()) {
-                onClosed(limit.exceeded());
+                post(() -> disconnect(limit.exceeded()));
                 return;
             }
             ByteBuffer response = ByteBuffer.wrap(ByteBufUtil.getBytes(frame));
@@ -80,8 +111,14 @@ final class LinkSelector implements ClientTransport.Connections {
         }
 
         @Override
-        public void onClosed(ChannelState why) {
-            post(() -> disconnect(why));
+        public void onEnded(LinkFailure failure) {
+            post(() -> {
+                if (failure.kind() == FailureKind.REFUSED)
+                    disconnect(LinkRefusal.asChannelState("Broker " + target.broker()
+                            + " does not let this node act for its users: " + failure.why()));
+                else
+                    disconnect(isReady ? ChannelState.READY : ChannelState.NOT_CONNECTED);
+            });
         }
 
         private void disconnect(ChannelState why) {
@@ -101,11 +138,16 @@ final class LinkSelector implements ClientTransport.Connections {
     @Override
     public void connect(String id, InetSocketAddress address, int sendBufferSize, int receiveBufferSize)
             throws IOException {
-        LinkKey key = brokers.apply(address)
+        LinkTarget target = brokers.apply(address)
                 .orElseThrow(() -> new ConnectException("no broker has registered " + address));
-        LinkChannel channel = new LinkChannel(id);
+        LinkChannel channel = new LinkChannel(id, target);
         channels.put(id, channel);
-        pool.execute(() -> channel.link = pool.borrow(key, channel));
+        onLoop(channel::borrowLink);
+    }
+
+    /** Runs a task on the event loop, unless the node is stopping. */
+    private void onLoop(Runnable task) {
+        loop.dispatch(task, () -> {});
     }
 
     @Override
@@ -123,7 +165,7 @@ final class LinkSelector implements ClientTransport.Connections {
         }
         ByteBuffer request = FrameCopy.of(send);
         channel.unanswered.add(request.duplicate());
-        pool.execute(() -> Objects.requireNonNull(channel.link).send(request));
+        onLoop(() -> Objects.requireNonNull(channel.link).relay(request, channel::onResponse));
     }
 
     @Override
@@ -171,7 +213,7 @@ final class LinkSelector implements ClientTransport.Connections {
     public void close(String id) {
         LinkChannel channel = channels.remove(id);
         if (channel != null)
-            pool.execute(() -> pool.giveBack(Objects.requireNonNull(channel.link)));
+            onLoop(channel::returnLink);
     }
 
     @Override
@@ -192,4 +234,52 @@ final class LinkSelector implements ClientTransport.Connections {
 
     @Override
     public void unmuteAll() {}
+
+    /** Collects the bytes of a client's request, which it can only write to a channel. */
+    private record FrameCopy(ByteBuffer frame) implements TransferableChannel {
+        static ByteBuffer of(Send request) {
+            FrameCopy copy = new FrameCopy(ByteBuffer.allocate(Math.toIntExact(request.size())));
+            try {
+                request.writeTo(copy);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return copy.frame.flip();
+        }
+
+        @Override
+        public int write(ByteBuffer source) {
+            int bytes = source.remaining();
+            frame.put(source);
+            return bytes;
+        }
+
+        @Override
+        public long write(ByteBuffer[] sources, int offset, int length) {
+            return Arrays.stream(sources, offset, offset + length).mapToLong(this::write).sum();
+        }
+
+        @Override
+        public long write(ByteBuffer[] sources) {
+            return write(sources, 0, sources.length);
+        }
+
+        @Override
+        public long transferFrom(FileChannel file, long position, long count) {
+            throw new UnsupportedOperationException("clients send no files");
+        }
+
+        @Override
+        public boolean hasPendingWrites() {
+            return false;
+        }
+
+        @Override
+        public boolean isOpen() {
+            return true;
+        }
+
+        @Override
+        public void close() {}
+    }
 }

@@ -40,7 +40,6 @@ import org.apache.kafka.clients.producer.internals.ProducerMetadata;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.internals.ClusterResourceListeners;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.Selectable;
@@ -118,13 +117,6 @@ record LinkTransport(Node self, KafkaPrincipal user,
             @Override
             public Node controller() {
                 return self;
-            }
-
-            // The refusal of one broker would otherwise also fail the calls to all others, until the next update.
-            @Override
-            public void updateFailed(Throwable failure) {
-                if (!(failure.getCause() instanceof UnsupportedVersionException))
-                    super.updateFailed(failure);
             }
         };
         metadata.update(Cluster.bootstrap(bootstrap()), 0);

@@ -55,7 +55,7 @@ record ResponseLimit(int maxBytes) {
     }
 
     ChannelState exceeded() {
-        return DelegatedLink.refused("A broker's response is larger than the console's limit of "
+        return LinkRefusal.asChannelState("A broker's response is larger than the console's limit of "
                 + DataSize.format(maxBytes) + ", which grows with the node's heap; use the command line");
     }
 }

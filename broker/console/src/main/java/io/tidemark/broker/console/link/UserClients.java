@@ -1,8 +1,9 @@
 package io.tidemark.broker.console.link;
 
-import io.tidemark.broker.console.link.DelegatedLink.LinkKey;
 import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.net.DelegatedUser;
+import io.tidemark.broker.net.link.LinkPool;
+import io.tidemark.broker.net.link.LinkPool.LinkTarget;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.status.Delegation;
 import io.tidemark.common.system.ShardGroup;
@@ -20,6 +21,7 @@ public final class UserClients {
     private static final int CALL_TIMEOUT_MS = 10_000;
     private static final int FETCH_BYTES = 64 << 10;
     private static final int CLOSE_TIMEOUT_MS = 1_000;
+    private static final int MAX_IDLE_LINKS = 256;
 
     private final LinkEnvironment node;
     private final ResponseLimit limit;
@@ -30,7 +32,8 @@ public final class UserClients {
         this.node = node;
         limit = new ResponseLimit(maxResponseBytes);
         loops = ShardGroup.start("console-link", 1, node.faults());
-        pool = new LinkPool(loops.shard(0), node);
+        pool = new LinkPool(loops.shard(0), (broker, listener) -> node.dial(loops.shard(0), broker, listener),
+                LinkPool.UNLIMITED, MAX_IDLE_LINKS, _ -> {});
     }
 
     /** Returns this broker, with its address for other brokers. */
@@ -43,17 +46,17 @@ public final class UserClients {
     public ClusterClient connect(DelegatedUser user) {
         Delegation delegation = user.encode(node.settings().get());
         LinkTransport transport = new LinkTransport(self(), user.principal(),
-                () -> new LinkSelector(pool, address -> find(address, delegation), limit));
+                () -> new LinkSelector(loops.shard(0), pool, address -> find(address, delegation), limit));
         Map<String, Object> settings = settings(transport.self());
         return ClusterClient.over(transport, transport.admin(settings), settings);
     }
 
     /** A link logs in as this node, so it may lead only to a registered broker. */
-    private Optional<LinkKey> find(InetSocketAddress address, Delegation user) {
+    private Optional<LinkTarget> find(InetSocketAddress address, Delegation user) {
         return node.brokers().get()
                 .filter(each -> each.host().equals(address.getHostString())
                         && each.port() == address.getPort())
-                .findFirst().map(each -> new LinkKey(user, each.id(), each.host(), each.port()));
+                .findFirst().map(each -> new LinkTarget(each.id(), user));
     }
 
     private Map<String, Object> settings(Node self) {

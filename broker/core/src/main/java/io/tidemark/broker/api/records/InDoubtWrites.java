@@ -1,5 +1,6 @@
 package io.tidemark.broker.api.records;
 
+import io.tidemark.broker.peer.OneOffFetch;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -19,18 +20,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
-import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
-import org.apache.kafka.common.message.FetchRequestData.ReplicaState;
-import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.FetchMetadata;
-import org.apache.kafka.common.requests.FetchRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,21 +39,17 @@ final class InDoubtWrites {
     static final int POLL_MS = 20;
     /** The time for clients to read their responses before a stopping broker closes their connections. */
     static final int LINGER_MS = 100;
-    private static final short VERSION = ApiKeys.FETCH.latestVersion(false);
 
     private record InDoubtWrite(TopicIdPartition partition, UncommittedBatch batch, ProduceResult failure,
             ProduceListener listener, long deadlineMs) {
-        PartitionOfTopicId key() {
-            return new PartitionOfTopicId(partition.topicId(), partition.partition());
-        }
-
         InDoubtWrite waitingFrom(long nowMs) {
             return new InDoubtWrite(partition, batch, failure, listener,
                     Math.min(batch.deadlineMs(), nowMs + MAX_WAIT_MS));
         }
     }
 
-    private record PartitionOfTopicId(Uuid topicId, int index) {}
+    /** Asks the leader in an epoch where an earlier epoch ends in its log. */
+    private record EpochQuery(int currentEpoch, int askedEpoch) {}
 
     private final Shard shard;
     private final Clock clock;
@@ -121,50 +108,36 @@ final class InDoubtWrites {
         isPolling = false;
         boolean continues = !writes.isEmpty() && schedulePoll(POLL_MS);
         answer(write -> continues && mayWait(write) ? null : write.failure());
-        Map<Integer, Map<PartitionOfTopicId, FetchPartition>> byLeader = new HashMap<>();
+        Map<Integer, Map<TopicIdPartition, EpochQuery>> byLeader = new HashMap<>();
         for (InDoubtWrite write : writes) {
             PartitionImage now = successor(write);
             if (now != null && !asked.contains(now.leader()))
-                byLeader.computeIfAbsent(now.leader(), _ -> new HashMap<>()).computeIfAbsent(write.key(),
-                        _ -> query(write, now.leaderEpoch()));
+                byLeader.computeIfAbsent(now.leader(), _ -> new HashMap<>()).putIfAbsent(write.partition(),
+                        new EpochQuery(now.leaderEpoch(), write.batch().leaderEpoch()));
         }
         byLeader.forEach(this::ask);
     }
 
     /** A fetch beyond every log's end diverges (KIP-595): it gets the epoch's end, the log's offsets, and no records. */
-    private static FetchPartition query(InDoubtWrite write, int currentEpoch) {
-        return new FetchPartition().setPartition(write.partition().partition())
-                .setCurrentLeaderEpoch(currentEpoch)
-                .setLastFetchedEpoch(write.batch().leaderEpoch())
-                .setFetchOffset(Long.MAX_VALUE);
-    }
-
-    private void ask(int leader, Map<PartitionOfTopicId, FetchPartition> queries) {
-        FetchRequestData request = new FetchRequestData()
-                .setReplicaState(new ReplicaState().setReplicaId(FetchRequest.DEBUGGING_CONSUMER_ID))
-                .setSessionEpoch(FetchMetadata.FINAL_EPOCH);
-        queries.forEach((key, query) -> request.topics()
-                .add(new FetchTopic().setTopicId(key.topicId()).setPartitions(List.of(query))));
+    private void ask(int leader, Map<TopicIdPartition, EpochQuery> queries) {
+        OneOffFetch fetch = OneOffFetch.asBroker(1);
+        queries.forEach((partition, query) -> fetch.add(partition, Long.MAX_VALUE, query.currentEpoch(),
+                query.askedEpoch()));
         asked.add(leader);
-        peers.send(leader, VERSION, request, MAX_WAIT_MS, response -> {
+        peers.send(leader, OneOffFetch.VERSION, fetch.request(), MAX_WAIT_MS, response -> {
             asked.remove(leader);
-            if (response instanceof FetchResponseData data)
-                shard.dispatch(() -> onResponse(queries, data), () -> {});
+            if (response != null)
+                shard.dispatch(() -> onResponse(queries, fetch.read(response)), () -> {});
         });
     }
 
-    private void onResponse(Map<PartitionOfTopicId, FetchPartition> queries, FetchResponseData response) {
-        Map<PartitionOfTopicId, PartitionData> logs = new HashMap<>();
-        for (FetchableTopicResponse topic : response.responses()) {
-            for (PartitionData each : topic.partitions()) {
-                if (each.errorCode() == Errors.NONE.code())
-                    logs.put(new PartitionOfTopicId(topic.topicId(), each.partitionIndex()), each);
-            }
-        }
+    private void onResponse(Map<TopicIdPartition, EpochQuery> queries,
+            Map<TopicIdPartition, PartitionData> logs) {
+        logs.values().removeIf(log -> log.errorCode() != Errors.NONE.code());
         Function<InDoubtWrite, @Nullable PartitionData> logOf = write -> {
-            FetchPartition query = queries.get(write.key());
-            return query != null && query.lastFetchedEpoch() == write.batch().leaderEpoch()
-                    ? logs.get(write.key()) : null;
+            EpochQuery query = queries.get(write.partition());
+            return query != null && query.askedEpoch() == write.batch().leaderEpoch()
+                    ? logs.get(write.partition()) : null;
         };
         answer(write -> resultOf(write, logOf.apply(write)));
         // The new leader has these batches, and is waiting for slow followers. An error now would certainly duplicate them.

@@ -1,12 +1,15 @@
 package io.tidemark.broker.group.lag;
 
-import io.tidemark.broker.group.lag.EndsRequest.Position;
-import io.tidemark.broker.group.lag.EndsRequest.Told;
+import io.tidemark.broker.peer.OneOffFetch;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.Countdown;
+import io.tidemark.replication.record.NextRecordSearch;
+import io.tidemark.replication.record.NextRecordTime;
+import io.tidemark.replication.record.RecordBatch;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,10 +23,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks one leader for the ends of its partitions, and then for the times of records at which groups will continue, one
- * request after the other. Owned by a shard.
+ * request after the other. Each is a fetch that wants no bytes: its response has the ends of all partitions, and one
+ * batch of the first that has any, whose time is read too. Owned by a shard.
  */
 final class LeaderQueries {
     /** The maximum number of partitions in a request. */
@@ -53,13 +61,18 @@ final class LeaderQueries {
         }
     }
 
+    private record Position(TopicIdPartition partition, long offset) {}
+
+    /** @param outOfRange the log start offsets of the partitions that lack the offset that was asked for */
+    private record FetchedEnds(List<PartitionEnds> ends, List<Position> outOfRange) {}
+
     private final Shard shard;
     private final Peers peers;
     private final int leader;
     private final Map<TopicIdPartition, NavigableSet<Long>> committed;
     private final boolean withTimes;
     private final Consumer<Map<TopicIdPartition, PartitionEnds>> callback;
-    private final Queue<EndsRequest> requests = new ArrayDeque<>();
+    private final Queue<List<Position>> requests = new ArrayDeque<>();
     private final List<Position> outOfRange = new ArrayList<>();
     private final Map<TopicIdPartition, PartitionEnds> results;
     private Step step = Step.ENDS;
@@ -109,29 +122,72 @@ final class LeaderQueries {
 
     private void add(List<Position> positions) {
         for (int from = 0; from < positions.size(); from += MAX_PARTITIONS)
-            requests.add(new EndsRequest(
-                    List.copyOf(positions.subList(from, Math.min(positions.size(), from + MAX_PARTITIONS)))));
+            requests.add(
+                    List.copyOf(positions.subList(from, Math.min(positions.size(), from + MAX_PARTITIONS))));
     }
 
     /** Sends the next request, or ends. */
     private void next() {
         while (requests.isEmpty() && step != Step.DONE)
             begin(step.next());
-        EndsRequest request = requests.poll();
-        if (request == null) {
+        List<Position> positions = requests.poll();
+        if (positions == null) {
             callback.accept(results);
             return;
         }
-        peers.send(leader, EndsRequest.VERSION, request.message(), TIMEOUT_MS, response -> {
+        OneOffFetch fetch = OneOffFetch.asBroker(1);
+        positions.forEach(position -> fetch.add(position.partition(), position.offset()));
+        peers.send(leader, OneOffFetch.VERSION, fetch.request(), TIMEOUT_MS, response -> {
             // Read at once, since the response is valid only until this method returns.
-            List<Told> told = response == null ? List.of() : request.read(response);
+            FetchedEnds found = response == null ? null : read(positions, fetch.read(response));
             shard.execute(() -> {
-                if (response == null)
+                if (found == null)
                     callback.accept(results);
                 else
-                    accept(told);
+                    accept(found);
             });
         });
+    }
+
+    /** Leaves out the partitions with other errors. */
+    private static FetchedEnds read(List<Position> positions, Map<TopicIdPartition, PartitionData> response) {
+        FetchedEnds found = new FetchedEnds(new ArrayList<>(), new ArrayList<>());
+        for (Position position : positions) {
+            PartitionData data = response.get(position.partition());
+            if (data == null)
+                continue;
+            if (data.errorCode() == Errors.NONE.code())
+                found.ends().add(endsOf(position, data));
+            else if (data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code() && data.logStartOffset() >= 0)
+                found.outOfRange().add(new Position(position.partition(), data.logStartOffset()));
+        }
+        return found;
+    }
+
+    private static PartitionEnds endsOf(Position position, PartitionData data) {
+        PartitionEnds ends = new PartitionEnds(position.partition(), data.logStartOffset(),
+                data.highWatermark(), data.lastStableOffset());
+        NextRecordTime time = data.records() instanceof MemoryRecords records
+                ? firstRecord(records.buffer(), position.offset(), data.lastStableOffset())
+                : null;
+        return time == null ? ends : ends.with(List.of(time));
+    }
+
+    /** Searches the headers of whole batches for the next record; returns null if there is none. */
+    private static @Nullable NextRecordTime firstRecord(ByteBuffer batches, long offset, long upTo) {
+        NextRecordSearch search = new NextRecordSearch(offset, upTo);
+        RecordBatch batch = new RecordBatch();
+        int at = batches.position();
+        while (batches.limit() - at >= RecordBatch.HEADER_BYTES) {
+            NextRecordTime found = search.add(batch.wrap(batches, at));
+            if (found != null)
+                return found;
+            if (batch.sizeInBytes() < RecordBatch.HEADER_BYTES || batch.sizeInBytes() > batches.limit() - at)
+                break;
+            at += batch.sizeInBytes();
+        }
+        NextRecordTime nothing = search.nothingFound();
+        return nothing.to() > offset ? nothing : null;
     }
 
     private void begin(Step next) {
@@ -142,16 +198,10 @@ final class LeaderQueries {
             addSearches();
     }
 
-    private void accept(List<Told> told) {
-        for (Told each : told) {
-            switch (each) {
-                case Told.Ends(PartitionEnds ends) -> results.merge(ends.partition(), ends, this::newer);
-                case Told.OutOfRange(Position instead) -> {
-                    if (step == Step.ENDS)
-                        outOfRange.add(instead);
-                }
-            }
-        }
+    private void accept(FetchedEnds found) {
+        found.ends().forEach(ends -> results.merge(ends.partition(), ends, this::newer));
+        if (step == Step.ENDS)
+            outOfRange.addAll(found.outOfRange());
         next();
     }
 
@@ -170,7 +220,7 @@ final class LeaderQueries {
                 if (requests.size() == MAX_SEARCHES)
                     return;
                 if (from.isPresent())
-                    requests.add(new EndsRequest(List.of(new Position(each.getKey(), from.getAsLong()))));
+                    requests.add(List.of(new Position(each.getKey(), from.getAsLong())));
             }
         }
     }

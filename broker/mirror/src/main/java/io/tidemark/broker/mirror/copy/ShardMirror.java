@@ -1,5 +1,6 @@
 package io.tidemark.broker.mirror.copy;
 
+import io.tidemark.broker.mirror.client.SourceAddress;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.mirror.CopyProgress;

@@ -1,5 +1,7 @@
 package io.tidemark.broker.mirror.copy;
 
+import io.tidemark.broker.mirror.client.SourceAddress;
+import io.tidemark.broker.mirror.client.SourceBroker;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.port.Shard;
 import java.util.Comparator;
@@ -15,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * source keeps no state for it and confirms each partition's end in each response. Owned by the shard.
  */
 final class SourceFetcher {
+    /** How long a broker of the source may take to respond, as {@code request.timeout.ms} of Kafka's consumer. */
+    static final int TIMEOUT_MS = 30_000;
+
     /** How long the source holds a fetch without records, and so how long a new session may wait for its turn. */
     private static final int MAX_WAIT_MS = 250;
 
@@ -33,7 +38,7 @@ final class SourceFetcher {
 
     /** A response is filled in this order, so a partition goes to the end when it has got records. */
     private final SequencedMap<TopicPartition, CopySession> sessions = new LinkedHashMap<>();
-    private @Nullable SourceConnection connection;
+    private @Nullable SourceBroker connection;
     private Shard.Timer timer = () -> {};
     private long usedMs;
 
@@ -49,8 +54,10 @@ final class SourceFetcher {
     void add(CopySession session) {
         sessions.putFirst(session.partition(), session);
         usedMs = context.nowMs();
-        if (connection == null)
-            connection = new SourceConnection(context, mirror, address, this::send, this::failed);
+        if (connection == null) {
+            connection = new SourceBroker(context.shard(), address, TIMEOUT_MS);
+            connection.connect(context.connector(), mirror, this::send, this::failed);
+        }
         sendAfter(0);
     }
 
@@ -60,9 +67,9 @@ final class SourceFetcher {
     }
 
     private void send() {
-        SourceConnection ready = connection;
+        SourceBroker ready = connection;
         sessions.values().removeIf(each -> !each.confirm());
-        if (ready == null || !ready.isReady() || sessions.isEmpty())
+        if (ready == null || !ready.isIdle() || sessions.isEmpty())
             return;
         usedMs = context.nowMs();
         SourceRound epochs = round(each -> each.step() == CopySession.Step.FIND_EPOCH_END);
@@ -79,11 +86,11 @@ final class SourceFetcher {
         return new SourceRound(sessions.values().stream().filter(which).toList());
     }
 
-    private void fetch(SourceConnection ready) {
+    private void fetch(SourceBroker ready) {
         long throttledMs = traffic.waitMs();
         // A gap at the end of a log shows only where no earlier partition has filled the response.
         SourceRound round = new SourceRound(sessions.values().stream().filter(each -> each.heldMs() == 0)
-                .sorted(Comparator.comparing(each -> !(ready.isToKafka() && each.isStarved()))).toList());
+                .sorted(Comparator.comparing(each -> !(ready.isKafka() && each.isStarved()))).toList());
         // A held partition is looked at again after as long as it has waited: followers need a moment, or minutes.
         long heldMs = sessions.values().stream().mapToLong(CopySession::heldMs).filter(each -> each > 0)
                 .reduce(MAX_WAIT_MS, Math::min);

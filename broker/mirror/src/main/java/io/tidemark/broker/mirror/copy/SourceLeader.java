@@ -1,5 +1,6 @@
 package io.tidemark.broker.mirror.copy;
 
+import io.tidemark.broker.mirror.client.SourceAddress;
 import org.apache.kafka.common.Uuid;
 
 /**

@@ -1,5 +1,8 @@
 package io.tidemark.broker.mirror.copy;
 
+import io.tidemark.broker.mirror.client.SourceAddress;
+import io.tidemark.broker.mirror.client.SourceApi;
+import io.tidemark.broker.mirror.client.SourceBroker;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.task.Backoff;
 import java.util.HashMap;
@@ -14,6 +17,7 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,6 +30,9 @@ import org.slf4j.LoggerFactory;
  */
 final class SourceLocator {
     private static final Logger LOG = LoggerFactory.getLogger(SourceLocator.class);
+    /** Before version 4 a request may create the topics that it names. */
+    private static final SourceApi METADATA = new SourceApi(ApiKeys.METADATA, 4, 12);
+
     private static final int REFRESH_MS = 5_000;
     private static final int MAX_CONNECTION_AGE_MS = 60_000;
     private static final int FIRST_BACKOFF_MS = 50;
@@ -35,7 +42,7 @@ final class SourceLocator {
     private final MirrorChanged mirror;
     private final BiConsumer<PartitionCopy, SourceLeader> onLeader;
     private Map<Integer, SourceAddress> brokers = Map.of();
-    private @Nullable SourceConnection connection;
+    private @Nullable SourceBroker connection;
     private List<PartitionCopy> copies = List.of();
     private int attempts;
     private int failures;
@@ -52,7 +59,7 @@ final class SourceLocator {
     /** Asks for those of these copies that are due. Called periodically. */
     void locate(List<PartitionCopy> all) {
         copies = all;
-        if (connection != null && connection.isReady() && context.nowMs() - connectMs > MAX_CONNECTION_AGE_MS)
+        if (connection != null && connection.isIdle() && context.nowMs() - connectMs > MAX_CONNECTION_AGE_MS)
             close();
         if (connection == null && context.nowMs() >= connectMs)
             connect();
@@ -65,12 +72,13 @@ final class SourceLocator {
                         brokers.values().stream())
                 .distinct().toList();
         connectMs = context.nowMs();
-        connection = new SourceConnection(context, mirror, known.get(Math.floorMod(attempts++, known.size())),
-                this::ask, this::failed);
+        connection = new SourceBroker(context.shard(), known.get(Math.floorMod(attempts++, known.size())),
+                SourceFetcher.TIMEOUT_MS);
+        connection.connect(context.connector(), mirror, this::ask, this::failed);
     }
 
     private void ask() {
-        if (connection == null || !connection.isReady())
+        if (connection == null || !connection.isIdle())
             return;
         boolean isRefresh = context.nowMs() >= refreshMs;
         List<PartitionCopy> due = isRefresh ? copies
@@ -83,7 +91,7 @@ final class SourceLocator {
                 .setTopics(due.stream().map(each -> each.partition().topic()).distinct()
                         .map(name -> new MetadataRequestData.MetadataRequestTopic().setName(name)).toList());
         long askedMs = context.nowMs();
-        connection.send(SourceApi.METADATA, request, MetadataResponseData.class,
+        connection.send(METADATA, request, MetadataResponseData.class,
                 response -> answered(due, askedMs, response));
     }
 

@@ -1,5 +1,7 @@
 package io.tidemark.broker.mirror.copy;
 
+import io.tidemark.broker.mirror.client.SourceApi;
+import io.tidemark.broker.mirror.client.SourceBroker;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.request.OffsetQuery;
 import java.nio.ByteBuffer;
@@ -25,12 +27,21 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchRequest;
 
 /** One request for several sessions: builds it, and gives each session its part of the response. Owned by the shard. */
 final class SourceRound {
+    private static final SourceApi FETCH_BY_NAME = new SourceApi(ApiKeys.FETCH, 4, 12);
+    private static final SourceApi FETCH_BY_ID = new SourceApi(ApiKeys.FETCH, 13, 13);
+    private static final SourceApi LIST_OFFSETS = new SourceApi(ApiKeys.LIST_OFFSETS, 1, 6);
+
+    /** Before version 3 only brokers may send it. */
+    private static final SourceApi OFFSET_FOR_LEADER_EPOCH = new SourceApi(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 3,
+            4);
+
     private static final int CONSUMER = -1;
     private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
 
@@ -54,8 +65,8 @@ final class SourceRound {
      * Sends OffsetForLeaderEpoch, if the source has it. Kafka ignores the replica id. Tidemark would give a consumer the
      * latest possible end of an epoch, which may hide a divergence.
      */
-    void findEpochEnds(SourceConnection connection, Runnable done) {
-        if (!connection.supports(SourceApi.OFFSET_FOR_LEADER_EPOCH)) {
+    void findEpochEnds(SourceBroker connection, Runnable done) {
+        if (!connection.supports(OFFSET_FOR_LEADER_EPOCH)) {
             byTopic.values()
                     .forEach(sessions -> sessions.forEach(each -> each.onEpochEnd(EpochEndOffset.UNDEFINED)));
             done.run();
@@ -68,7 +79,7 @@ final class SourceRound {
                         .setPartition(each.partition().partition())
                         .setCurrentLeaderEpoch(each.source().epoch())
                         .setLeaderEpoch(each.askedEpoch())).toList())));
-        connection.send(SourceApi.OFFSET_FOR_LEADER_EPOCH, request, OffsetForLeaderEpochResponseData.class,
+        connection.send(OFFSET_FOR_LEADER_EPOCH, request, OffsetForLeaderEpochResponseData.class,
                 response -> {
                     response.topics().forEach(topic -> topic.partitions()
                             .forEach(each -> answer(topic.topic(), each.partition(), each.errorCode(),
@@ -80,14 +91,14 @@ final class SourceRound {
     }
 
     /** Sends ListOffsets for the log start offsets. */
-    void findStarts(SourceConnection connection, Runnable done) {
+    void findStarts(SourceBroker connection, Runnable done) {
         ListOffsetsRequestData request = new ListOffsetsRequestData().setReplicaId(CONSUMER);
         byTopic.forEach((topic, sessions) -> request.topics().add(new ListOffsetsTopic().setName(topic)
                 .setPartitions(sessions.stream().map(each -> new ListOffsetsPartition()
                         .setPartitionIndex(each.partition().partition())
                         .setCurrentLeaderEpoch(each.source().epoch())
                         .setTimestamp(OffsetQuery.EARLIEST)).toList())));
-        connection.send(SourceApi.LIST_OFFSETS, request, ListOffsetsResponseData.class, response -> {
+        connection.send(LIST_OFFSETS, request, ListOffsetsResponseData.class, response -> {
             response.topics()
                     .forEach(topic -> topic.partitions()
                             .forEach(each -> answer(topic.name(), each.partitionIndex(), each.errorCode(),
@@ -102,9 +113,9 @@ final class SourceRound {
      *
      * @param done gets the sessions that have got records, and the size of those
      */
-    void fetch(SourceConnection connection, int maxBytes, int maxWaitMs,
+    void fetch(SourceBroker connection, int maxBytes, int maxWaitMs,
             ObjIntConsumer<List<CopySession>> done) {
-        boolean isById = connection.supports(SourceApi.FETCH_BY_ID)
+        boolean isById = connection.supports(FETCH_BY_ID)
                 && !topicNames.containsKey(Uuid.ZERO_UUID);
         FetchRequestData request = new FetchRequestData().setMinBytes(1).setMaxBytes(maxBytes)
                 .setMaxWaitMs(maxWaitMs);
@@ -114,9 +125,9 @@ final class SourceRound {
                         .setPartition(each.partition().partition())
                         .setCurrentLeaderEpoch(each.source().epoch())
                         .setFetchOffset(each.beginFetch(isById)).setPartitionMaxBytes(maxBytes)).toList())));
-        connection.send(isById ? SourceApi.FETCH_BY_ID : SourceApi.FETCH_BY_NAME, request,
+        connection.send(isById ? FETCH_BY_ID : FETCH_BY_NAME, request,
                 FetchResponseData.class,
-                response -> fetched(response, isById, connection.isToKafka(), done));
+                response -> fetched(response, isById, connection.isKafka(), done));
     }
 
     /** A source that enforces a quota leaves partitions out; they are fetched again. */

@@ -5,7 +5,7 @@
  * <pre>
  *   MirrorCopies           the node: passes each image to the shards
  *     ShardMirror          one mirror on one shard; its SourceLocator finds the source's leaders
- *       SourceFetcher      one broker of the source, and its SourceConnection
+ *       SourceFetcher      one broker of the source, and its SourceBroker
  *         CopySession      one partition at that broker, from the comparison of both logs to the first error
  *       PartitionCopy      one partition in one leader epoch here: its state and its lag
  * </pre>

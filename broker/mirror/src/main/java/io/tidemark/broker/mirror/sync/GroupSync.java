@@ -1,6 +1,5 @@
 package io.tidemark.broker.mirror.sync;
 
-import io.tidemark.broker.coordinator.CoordinatorRuntime;
 import io.tidemark.broker.group.committed.OffsetTable;
 import io.tidemark.broker.group.state.GroupKeys;
 import io.tidemark.broker.mirror.port.SyncFailure;
@@ -132,10 +131,8 @@ final class GroupSync {
     }
 
     private boolean isCoordinatedHere(String group) {
-        TopicImage topic = here.image().topics().topic(OFFSETS_TOPIC);
-        return topic != null
-                && topic.partitions().get(CoordinatorRuntime.partitionOf(group, topic.partitions().size()))
-                        .leader() == here.images().brokerId();
+        PartitionImage coordinator = here.image().topics().coordinator(OFFSETS_TOPIC, group);
+        return coordinator != null && coordinator.leader() == here.images().brokerId();
     }
 
     private void copy(SourceAdmin.Broker broker, List<ListedGroup> groups) {

@@ -1,6 +1,8 @@
 package io.tidemark.broker.mirror.sync;
 
-import io.tidemark.broker.mirror.client.SourceSoftware;
+import io.tidemark.broker.mirror.client.SourceAddress;
+import io.tidemark.broker.mirror.client.SourceApi;
+import io.tidemark.broker.mirror.client.SourceBroker;
 import io.tidemark.broker.mirror.port.ResultWaiter;
 import io.tidemark.broker.mirror.port.SourceConnector;
 import io.tidemark.broker.mirror.port.SyncFailure;
@@ -17,10 +19,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
-import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -36,62 +37,62 @@ import org.jspecify.annotations.Nullable;
  * by one thread, except for {@link #close}.
  */
 final class SourceAdmin implements AutoCloseable {
-    private static final int MAX_PORT = 65_535;
+    /** How long a broker may be silent while requests are waiting. */
+    private static final int TIMEOUT_MS = 20_000;
 
     /** How many brokers are tried after the mirror's own addresses; each may cost a timeout. */
     private static final int MAX_FALLBACKS = 3;
 
-    private record Range(int oldest, int newest) {}
-
     /** Metadata has the rights on the cluster up to version 10; OffsetFetch tells unstable offsets from 7 on. */
-    private static final Map<ApiKeys, Range> VERSIONS = Map.ofEntries(
-            Map.entry(ApiKeys.METADATA, new Range(4, 10)),
-            Map.entry(ApiKeys.FETCH, new Range(4, 12)),
-            Map.entry(ApiKeys.LIST_OFFSETS, new Range(2, 6)),
-            Map.entry(ApiKeys.OFFSET_FOR_LEADER_EPOCH, new Range(3, 4)),
-            Map.entry(ApiKeys.LIST_GROUPS, new Range(0, 4)),
-            Map.entry(ApiKeys.OFFSET_FETCH, new Range(2, 7)),
-            Map.entry(ApiKeys.DESCRIBE_CONFIGS, new Range(1, 4)),
-            Map.entry(ApiKeys.DESCRIBE_ACLS, new Range(1, 3)),
-            Map.entry(ApiKeys.DESCRIBE_CLIENT_QUOTAS, new Range(0, 1)),
-            Map.entry(ApiKeys.DESCRIBE_LOG_DIRS, new Range(1, 4)),
-            Map.entry(ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, new Range(0, 0)),
-            Map.entry(ApiKeys.DESCRIBE_DELEGATION_TOKEN, new Range(1, 3)),
-            Map.entry(ApiKeys.LIST_CONFIG_RESOURCES, new Range(1, 1)),
-            Map.entry(ApiKeys.DESCRIBE_PRODUCERS, new Range(0, 0)),
-            Map.entry(ApiKeys.LIST_TRANSACTIONS, new Range(0, 0)),
-            Map.entry(ApiKeys.DESCRIBE_TRANSACTIONS, new Range(0, 0)));
+    private static final Map<ApiKeys, SourceApi> APIS = Stream.of(
+            new SourceApi(ApiKeys.METADATA, 4, 10),
+            new SourceApi(ApiKeys.FETCH, 4, 12),
+            new SourceApi(ApiKeys.LIST_OFFSETS, 2, 6),
+            new SourceApi(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 3, 4),
+            new SourceApi(ApiKeys.LIST_GROUPS, 0, 4),
+            new SourceApi(ApiKeys.OFFSET_FETCH, 2, 7),
+            new SourceApi(ApiKeys.DESCRIBE_CONFIGS, 1, 4),
+            new SourceApi(ApiKeys.DESCRIBE_ACLS, 1, 3),
+            new SourceApi(ApiKeys.DESCRIBE_CLIENT_QUOTAS, 0, 1),
+            new SourceApi(ApiKeys.DESCRIBE_LOG_DIRS, 1, 4),
+            new SourceApi(ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, 0, 0),
+            new SourceApi(ApiKeys.DESCRIBE_DELEGATION_TOKEN, 1, 3),
+            new SourceApi(ApiKeys.LIST_CONFIG_RESOURCES, 1, 1),
+            new SourceApi(ApiKeys.DESCRIBE_PRODUCERS, 0, 0),
+            new SourceApi(ApiKeys.LIST_TRANSACTIONS, 0, 0),
+            new SourceApi(ApiKeys.DESCRIBE_TRANSACTIONS, 0, 0))
+            .collect(Collectors.toMap(SourceApi::key, api -> api));
 
-    /** A connection to a broker that has the source's cluster id. */
-    record Broker(RequestPipeline pipeline, ApiVersionsResponseData versions, ResultWaiter waiter) {
+    /** A broker that has the source's cluster id. Callers bound its queue by awaiting their responses. */
+    record Broker(SourceBroker connection, Shard shard, ResultWaiter waiter) {
         /** Returns the newest version that both sides have; -1 if there is none. */
         short version(ApiKeys key) {
-            Range own = Objects.requireNonNull(VERSIONS.get(key));
-            ApiVersionsResponseData.ApiVersion served = versions.apiKeys().find(key.id);
-            return served == null || served.maxVersion() < own.oldest() || served.minVersion() > own.newest()
-                    ? -1
-                    : (short) Math.min(own.newest(), served.maxVersion());
+            return connection.version(Objects.requireNonNull(APIS.get(key)));
         }
 
         boolean supports(ApiKeys key) {
             return version(key) >= 0;
         }
 
+        /** @param reader runs on the shard, while the records of the response are valid */
         <T> CompletableFuture<T> send(ApiMessage request, Function<ApiMessage, T> reader) {
             ApiKeys key = ApiKeys.forId(request.apiKey());
             if (!supports(key))
                 throw new SyncFailure("The source does not support the request " + key.name + ".");
-            return pipeline.send(version(key), request, reader);
+            SourceApi api = Objects.requireNonNull(APIS.get(key));
+            CompletableFuture<T> result = new CompletableFuture<>();
+            shard.execute(() -> connection.send(api, request, response -> {
+                try {
+                    result.complete(reader.apply(response));
+                } catch (RuntimeException senselessResponse) {
+                    result.completeExceptionally(senselessResponse);
+                }
+            }, problem -> result.completeExceptionally(new SyncFailure(problem + "."))));
+            return result;
         }
 
         <R> R call(ApiMessage request, Class<R> response) {
             return waiter.await(send(request, response::cast));
-        }
-
-        boolean isKafka() {
-            return SourceSoftware.canAsk(versions) && waiter.await(pipeline.send(SourceSoftware.VERSION,
-                    SourceSoftware.request(),
-                    response -> SourceSoftware.isKafka((ApiVersionsResponseData) response)));
         }
     }
 
@@ -99,7 +100,7 @@ final class SourceAdmin implements AutoCloseable {
     private final SourceConnector connector;
     private final ResultWaiter waiter;
     private final MirrorChanged mirror;
-    private final Map<Node, RequestPipeline> pipelines = new ConcurrentHashMap<>();
+    private final Map<Node, SourceBroker> connections = new ConcurrentHashMap<>();
     private final Map<Node, Broker> verified = new HashMap<>();
     private final Map<Integer, Node> advertised = new TreeMap<>();
     private @Nullable Node contact;
@@ -143,7 +144,7 @@ final class SourceAdmin implements AutoCloseable {
         advertised.clear();
         metadata.brokers().forEach(
                 each -> advertised.put(each.nodeId(), new Node(each.nodeId(), each.host(), each.port())));
-        for (Node each : pipelines.keySet()) {
+        for (Node each : connections.keySet()) {
             if (!each.equals(contact) && !each.equals(advertised.get(each.id())))
                 disconnect(each);
         }
@@ -204,7 +205,7 @@ final class SourceAdmin implements AutoCloseable {
 
     private boolean isConnected(Node node) {
         Broker known = verified.get(node);
-        return known != null && known.pipeline().isOpen();
+        return known != null && known.connection().isOpen();
     }
 
     private Broker connect(Node node) {
@@ -214,34 +215,40 @@ final class SourceAdmin implements AutoCloseable {
     }
 
     private Broker open(Node node) {
-        if (node.port() <= 0 || node.port() > MAX_PORT)
-            throw new SyncFailure(
-                    "The source's address " + node.host() + ":" + node.port() + " has no valid port.");
-        RequestPipeline pipeline = new RequestPipeline(shard, connector, mirror, node);
-        pipelines.put(node, pipeline);
+        SourceAddress address = new SourceAddress(node.host(), node.port());
+        if (!address.isValid())
+            throw new SyncFailure("The source's address " + address + " has no valid host and port.");
+        SourceBroker connection = new SourceBroker(shard, address, TIMEOUT_MS);
+        CompletableFuture<Broker> ready = new CompletableFuture<>();
+        shard.execute(() -> connection.connect(connector, mirror,
+                () -> ready.complete(new Broker(connection, shard, waiter)),
+                problem -> ready.completeExceptionally(new SyncFailure(problem + "."))));
+        connections.put(node, connection);
         if (isClosed)
-            pipeline.close();
-        Broker broker = new Broker(pipeline, waiter.await(
-                pipeline.send((short) 0, new ApiVersionsRequestData(), ApiVersionsResponseData.class::cast)),
-                waiter);
+            abort(connection);
+        Broker broker = waiter.await(ready);
         metadata(broker, new MetadataRequestData());
         return broker;
     }
 
     private void disconnect(Node node) {
         verified.remove(node);
-        Optional.ofNullable(pipelines.remove(node)).ifPresent(RequestPipeline::close);
+        Optional.ofNullable(connections.remove(node)).ifPresent(this::abort);
+    }
+
+    private void abort(SourceBroker connection) {
+        shard.dispatch(() -> connection.abort("the mirror was changed, or the node is stopping"), () -> {});
     }
 
     /** Closes the connections until they are needed again. */
     void disconnect() {
-        pipelines.keySet().forEach(this::disconnect);
+        connections.keySet().forEach(this::disconnect);
     }
 
     /** Makes pending and later requests fail. Safe on any thread. */
     @Override
     public void close() {
         isClosed = true;
-        pipelines.values().forEach(RequestPipeline::close);
+        connections.values().forEach(this::abort);
     }
 }

@@ -4,27 +4,25 @@ import io.tidemark.broker.mirror.port.ResultWaiter;
 import io.tidemark.broker.mirror.port.SourceConnector;
 import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.broker.mirror.verify.ComparedLog;
+import io.tidemark.broker.peer.OneOffFetch;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.cursor.BatchCursor;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntToLongFunction;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
-import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
-import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
-import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** A partition at the source, read for a verification over connections of its own. */
 public final class SourcePartitionLog implements ComparedLog {
     private static final int FETCH_BYTES = 1 << 20;
+    private static final int MAX_WAIT_MS = 500;
     private static final int MAX_THROTTLE_STEP_MS = 1_000;
 
     private final Shard shard;
@@ -67,11 +65,15 @@ public final class SourcePartitionLog implements ComparedLog {
         if (leader < 0)
             ends();
         SourceAdmin.Broker broker = source.broker(leader);
-        List<PartitionData> answered = source.await(broker.send(request(offset), SourcePartitionLog::onHeap));
+        OneOffFetch fetch = OneOffFetch.asConsumer(FETCH_BYTES, IsolationLevel.READ_COMMITTED)
+                .waitingUpTo(MAX_WAIT_MS).add(partition, offset);
+        PartitionData data = source.await(broker.send(fetch.request(),
+                response -> Optional.ofNullable(OneOffFetch.onlyResult(response))
+                        .map(result -> result.setRecords(OneOffFetch.copyOf(result.records())))))
+                .orElse(null);
         // A source that enforces a quota leaves the partition out.
-        if (answered.isEmpty())
+        if (data == null)
             return ServedBatches.none();
-        PartitionData data = answered.getFirst();
         if (data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code())
             return new DeletedBelow(ends().logStartOffset());
         SyncFailure.requireSuccess(data.errorCode(), "records", "Read");
@@ -80,30 +82,9 @@ public final class SourcePartitionLog implements ComparedLog {
                 .applyAsLong(0))
             pause(Math.min(waitMs, MAX_THROTTLE_STEP_MS));
         // As when copying, only Kafka proves a gap by an empty response.
-        if (!bytes.hasRemaining() && isCompacted && data.preferredReadReplica() < 0 && broker.isKafka())
+        if (!bytes.hasRemaining() && isCompacted && data.preferredReadReplica() < 0 && broker.connection().isKafka())
             return new EmptyBelow(data.lastStableOffset());
         return new ServedBatches(BatchCursor.of(data));
-    }
-
-    private FetchRequestData request(long offset) {
-        return new FetchRequestData().setIsolationLevel(IsolationLevel.READ_COMMITTED.id())
-                .setMaxBytes(FETCH_BYTES)
-                .setMinBytes(1).setMaxWaitMs(500)
-                .setTopics(List.of(new FetchTopic().setTopic(partition.topic())
-                        .setPartitions(List.of(new FetchPartition()
-                                .setPartition(partition.partition()).setFetchOffset(offset)
-                                .setPartitionMaxBytes(FETCH_BYTES)))));
-    }
-
-    /** Returns the partition of a response, if it has one, with records that stay valid. */
-    private static List<PartitionData> onHeap(ApiMessage response) {
-        return ((FetchResponseData) response).responses().stream().flatMap(each -> each.partitions().stream())
-                .limit(1).map(each -> {
-                    ByteBuffer received = each.records() instanceof MemoryRecords records ? records.buffer()
-                            : ByteBuffer.allocate(0);
-                    return each.setRecords(MemoryRecords
-                            .readableRecords(ByteBuffer.allocate(received.remaining()).put(received).flip()));
-                }).toList();
     }
 
     @Override

@@ -1,12 +1,11 @@
 package io.tidemark.broker.mirror.sync;
 
+import io.tidemark.broker.peer.OneOffFetch;
 import io.tidemark.common.mirror.SourceTopic;
 import java.util.Comparator;
-import java.util.List;
-import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
-import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
-import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -64,13 +63,10 @@ final class SourceSample {
         long offset = topic.getLogStartOffsets(number);
         while (offset < topic.getHighWatermarks(number) && bytes < maxBytes && elapsedMs() < MAX_MS) {
             int wanted = (int) Math.min(FETCH_BYTES, maxBytes - bytes);
-            FetchPartition position = new FetchPartition().setPartition(number).setFetchOffset(offset)
-                    .setPartitionMaxBytes(wanted);
-            FetchRequestData request = new FetchRequestData().setMaxBytes(wanted)
-                    .setTopics(List
-                            .of(new FetchTopic().setTopic(topic.getName()).setPartitions(List.of(position))));
-            Chunk chunk = round.source()
-                    .await(round.source().broker(partition.leaderId()).send(request, SourceSample::chunk));
+            OneOffFetch fetch = OneOffFetch.asConsumer(wanted, IsolationLevel.READ_UNCOMMITTED)
+                    .add(new TopicPartition(topic.getName(), number), offset);
+            Chunk chunk = round.source().await(
+                    round.source().broker(partition.leaderId()).send(fetch.request(), SourceSample::chunk));
             bytes += chunk.bytes();
             if (chunk.hasOldFormat())
                 round.findings().block("topic", topic.getName(), OLD_FORMAT);
@@ -82,9 +78,8 @@ final class SourceSample {
 
     /** Reads only the headers of the batches. */
     private static Chunk chunk(ApiMessage response) {
-        Records records = ((FetchResponseData) response).responses().stream()
-                .flatMap(each -> each.partitions().stream())
-                .findFirst().map(FetchResponse::recordsOrFail).orElse(MemoryRecords.EMPTY);
+        PartitionData result = OneOffFetch.onlyResult(response);
+        Records records = result == null ? MemoryRecords.EMPTY : FetchResponse.recordsOrFail(result);
         long next = -1;
         for (RecordBatch batch : records.batches()) {
             if (batch.magic() < RecordBatch.MAGIC_VALUE_V2)

@@ -2,6 +2,7 @@ package io.tidemark.broker.mirror.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.mirror.client.SourceAddress;
 import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.record.MirrorBounds;
 import io.tidemark.common.mirror.CopyAdjustment;

@@ -1,6 +1,7 @@
 package io.tidemark.broker.registry.store;
 
 import io.tidemark.broker.peer.Peers;
+import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.registry.state.RegistryError;
 import io.tidemark.broker.service.BrokerContext;
@@ -8,7 +9,6 @@ import io.tidemark.common.config.key.ListenerKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -192,7 +192,7 @@ public final class ReplicatedSchemaLog implements SchemaLog {
             return Appended.COMMITTED;
         if (error == AppendCondition.NOT_MET || error == Errors.NOT_ENOUGH_REPLICAS)
             return Appended.REFUSED;
-        if (error.exception() instanceof RetriableException)
+        if (RetryPolicy.isRetriable(error))
             return Appended.UNKNOWN;
         throw leader.failure(error);
     }

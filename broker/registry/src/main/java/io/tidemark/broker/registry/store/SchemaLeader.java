@@ -1,44 +1,35 @@
 package io.tidemark.broker.registry.store;
 
+import io.tidemark.broker.peer.OneOffFetch;
 import io.tidemark.broker.peer.Peers;
+import io.tidemark.broker.peer.ProduceMessages;
 import io.tidemark.broker.produce.AppendCondition;
 import io.tidemark.broker.registry.state.RegistryError;
 import io.tidemark.broker.registry.state.RegistryException;
-import io.tidemark.replication.request.ProduceRequest;
-import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
-import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
-import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
-import org.apache.kafka.common.message.ProduceRequestData;
-import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
-import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
-import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
-import org.apache.kafka.common.utils.Utils;
 
-/** The requests to the leader of {@code _schemas} in one leader epoch. Their versions are served by every release. */
+/** The requests to the leader of {@code _schemas} in one leader epoch. */
 record SchemaLeader(Uuid topicId, int brokerId, int epoch) {
 
-    private static final short FETCH_VERSION = 13;
     private static final short LIST_OFFSETS_VERSION = 7;
-    private static final short PRODUCE_VERSION = 13;
     private static final int FETCH_BYTES = 1 << 20;
     private static final int REPLICATION_TIMEOUT_MS = 3_000;
     private static final int TIMEOUT_MS = 5_000;
@@ -64,18 +55,15 @@ record SchemaLeader(Uuid topicId, int brokerId, int epoch) {
 
     /** Returns the response for the partition, with whole batches that outlive the connection's buffer. */
     CompletableFuture<PartitionData> fetch(Peers peers, long offset, int lastFetchedEpoch, int maxWaitMs) {
-        FetchPartition partition = new FetchPartition().setCurrentLeaderEpoch(epoch).setFetchOffset(offset)
-                .setLastFetchedEpoch(lastFetchedEpoch).setPartitionMaxBytes(FETCH_BYTES);
-        FetchRequestData request = new FetchRequestData().setMinBytes(1).setMaxWaitMs(maxWaitMs)
-                .setTopics(List.of(new FetchTopic().setTopicId(topicId).setPartitions(List.of(partition))));
-        return send(peers, FETCH_VERSION, request, response -> {
-            FetchResponseData body = (FetchResponseData) response;
-            requireSuccess(body.errorCode());
-            PartitionData fetched = body.responses().getFirst().partitions().getFirst();
-            MemoryRecords records = (MemoryRecords) FetchResponse.recordsOrFail(fetched);
-            return fetched.setRecords(
-                    MemoryRecords.readableRecords(
-                            ByteBuffer.wrap(Utils.toArray(records.buffer(), records.validBytes()))));
+        OneOffFetch fetch = OneOffFetch.asConsumer(FETCH_BYTES, IsolationLevel.READ_UNCOMMITTED)
+                .waitingUpTo(maxWaitMs)
+                .add(new TopicIdPartition(topicId, 0, SchemaTopic.NAME), offset, epoch, lastFetchedEpoch);
+        return send(peers, OneOffFetch.VERSION, fetch.request(), response -> {
+            PartitionData fetched = OneOffFetch.onlyResult(response);
+            if (fetched == null)
+                throw failure(Errors.THROTTLING_QUOTA_EXCEEDED);
+            MemoryRecords records = OneOffFetch.copyOf(fetched.records());
+            return fetched.setRecords(records.slice(0, records.validBytes()));
         });
     }
 
@@ -83,13 +71,9 @@ record SchemaLeader(Uuid topicId, int brokerId, int epoch) {
         MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE,
                 records.toArray(SimpleRecord[]::new));
         new AppendCondition(epoch, endOffset).writeTo(batch.buffer());
-        ProduceRequestData request = new ProduceRequestData().setAcks((short) ProduceRequest.ALL)
-                .setTimeoutMs(REPLICATION_TIMEOUT_MS);
-        request.topicData().add(new TopicProduceData().setTopicId(topicId)
-                .setPartitionData(List.of(new PartitionProduceData().setRecords(batch))));
-        return send(peers, PRODUCE_VERSION, request,
-                response -> Errors.forCode(((ProduceResponseData) response)
-                        .responses().iterator().next().partitionResponses().getFirst().errorCode()));
+        return send(peers, ProduceMessages.VERSION,
+                ProduceMessages.request(topicId, Map.of(0, batch), REPLICATION_TIMEOUT_MS),
+                response -> Errors.forCode(ProduceMessages.results(response).getFirst().errorCode()));
     }
 
     /** @param read runs while the response's records are valid */

@@ -1,10 +1,10 @@
 package io.tidemark.broker.rest.call;
 
+import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.common.system.OutOfMemory;
 import io.tidemark.common.text.Printable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -88,7 +88,7 @@ public final class RestError extends RuntimeException {
             case REQUEST_TIMED_OUT, NOT_ENOUGH_REPLICAS_AFTER_APPEND, KAFKA_STORAGE_ERROR -> inDoubt(message);
             case UNSUPPORTED_VERSION -> unsupported(message);
             case GROUP_MAX_SIZE_REACHED -> unavailable(message);
-            default -> error.exception() instanceof RetriableException ? unavailable(message)
+            default -> RetryPolicy.isRetriable(error) ? unavailable(message)
                     : new RestError(500, 50002, message);
         };
     }

@@ -3,6 +3,7 @@ package io.tidemark.broker.rest.client;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.call.RestMetrics;
 import io.tidemark.common.port.Clock;
@@ -29,7 +30,9 @@ public record Gateway(int nodeId, Shard loop, Executor workers, Clock clock, Use
         RecentResults<TopicQuery, TopicRoute> routes, FetchPermits permits, RestMetrics metrics) {
     /** For how long a request is repeated that has failed for the moment, as during a change of leader. */
     public static final int RETRY_TIMEOUT_MS = 10_000;
-    public static final int RETRY_PAUSE_MS = 100;
+
+    /** Each retry also asks for the leaders, so even the first one waits. */
+    public static final RetryPolicy RETRIES = new RetryPolicy(100, 200);
     /** A call is refused if a quota would delay it for longer. */
     public static final int MAX_QUOTA_DELAY_MS = 1_000;
     private static final short METADATA_VERSION = 12;
@@ -79,26 +82,27 @@ public record Gateway(int nodeId, Shard loop, Executor workers, Clock clock, Use
                 .thenApply(response -> TopicRoute.of(query, response))));
     }
 
-    /** Waits before a retry, which then looks up the leaders again. */
-    public CompletableFuture<Void> backOff(TopicQuery query, RestError error) {
+    /** Waits before a retry, which then looks up the leaders again. The first attempt was at {@code startMs}. */
+    public CompletableFuture<Void> backOff(TopicQuery query, RestError error, long startMs) {
         metrics.countRetry();
-        return pause(Math.max(RETRY_PAUSE_MS, error.retryAfterMs())).thenRunAsync(() -> routes.forget(query),
-                loop);
+        return pause(Math.max(RETRIES.pauseMs(nowMs() - startMs), error.retryAfterMs()))
+                .thenRunAsync(() -> routes.forget(query), loop);
     }
 
     /** Runs an action on the event loop with the leaders of a topic, and again after a temporary error. */
     public <T> CompletableFuture<T> retrying(TopicQuery query,
             Function<TopicRoute, CompletableFuture<T>> action) {
-        return retrying(query, action, nowMs() + RETRY_TIMEOUT_MS);
+        return retrying(query, action, nowMs());
     }
 
     private <T> CompletableFuture<T> retrying(TopicQuery query,
-            Function<TopicRoute, CompletableFuture<T>> action, long deadlineMs) {
+            Function<TopicRoute, CompletableFuture<T>> action, long startMs) {
         return onLoop(() -> route(query).thenCompose(action)).exceptionallyCompose(failure -> {
             RestError error = RestError.of(failure);
-            return error.isTemporary() && error.retryAfterMs() <= MAX_QUOTA_DELAY_MS && nowMs() < deadlineMs
-                    ? backOff(query, error).thenCompose(_ -> retrying(query, action, deadlineMs))
-                    : failedFuture(error);
+            return error.isTemporary() && error.retryAfterMs() <= MAX_QUOTA_DELAY_MS
+                    && nowMs() - startMs < RETRY_TIMEOUT_MS
+                            ? backOff(query, error, startMs).thenCompose(_ -> retrying(query, action, startMs))
+                            : failedFuture(error);
         });
     }
 }

@@ -3,9 +3,9 @@ package io.tidemark.broker.rest.queue;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.tidemark.broker.net.link.RequestQueue;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.client.Gateway;
-import io.tidemark.broker.rest.client.UserLink;
 import io.tidemark.broker.share.api.DetachedFetch;
 import java.util.List;
 import java.util.Objects;
@@ -55,7 +55,7 @@ final class LeaderSession {
     private final QueueReceiver receiver;
     private final LedPartitions led;
     private SessionState state = SessionState.READY;
-    private @Nullable UserLink link;
+    private @Nullable RequestQueue link;
     private String memberId = "";
     private int epoch;
     private long loadedMs;
@@ -108,10 +108,10 @@ final class LeaderSession {
 
     private CompletableFuture<ShareFetchResponseData> send(ShareFetchRequestData request) {
         return gateway.onLoop(() -> {
-            UserLink open = link == null ? connect(request) : link;
+            RequestQueue open = link == null ? connect(request) : link;
             request.setGroupId(receiver.group()).setMemberId(memberId).setShareSessionEpoch(epoch);
             epoch = ShareRequestMetadata.nextEpoch(epoch);
-            return open.send(VERSION, request, ShareFetchResponseData.class);
+            return gateway.links().send(open, led.leader(), VERSION, request, ShareFetchResponseData.class);
         }).thenApply(response -> {
             if (response.errorCode() == Errors.INVALID_REQUEST.code())
                 throw RestError.earlierRelease(led.leader());
@@ -121,7 +121,7 @@ final class LeaderSession {
     }
 
     /** Opens a link, on which a request then begins a new session. */
-    private UserLink connect(ShareFetchRequestData first) {
+    private RequestQueue connect(ShareFetchRequestData first) {
         FetchTopic topic = new FetchTopic().setTopicId(led.topicId());
         led.indexes().forEach(
                 each -> topic.partitions().add(new FetchPartition().setPartitionIndex(each)));
@@ -221,9 +221,9 @@ final class LeaderSession {
     }
 
     private void disconnect() {
-        UserLink open = link;
+        RequestQueue open = link;
         link = null;
         if (open != null)
-            open.close();
+            open.end("this node has closed it");
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.broker.rest.read;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.tidemark.broker.peer.OneOffFetch;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.rest.client.TopicQuery;
@@ -9,9 +10,7 @@ import io.tidemark.broker.rest.client.TopicRoute;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
-import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
@@ -30,7 +29,6 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
 record PartitionRequests(Gateway gateway, TopicQuery topic, int partition, boolean isCommitted) {
     static final long EARLIEST = ListOffsetsRequest.EARLIEST_TIMESTAMP;
     static final long LATEST = ListOffsetsRequest.LATEST_TIMESTAMP;
-    private static final short FETCH_VERSION = 13;
     private static final short LIST_OFFSETS_VERSION = 7;
 
     /** Returns {@link #EARLIEST} or {@link #LATEST} as an offset, and any other offset as it is. */
@@ -50,34 +48,31 @@ record PartitionRequests(Gateway gateway, TopicQuery topic, int partition, boole
 
     private ListOffsetsRequestData listing(TopicRoute route, long position) {
         return new ListOffsetsRequestData().setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID)
-                .setIsolationLevel(isolationLevel())
+                .setIsolationLevel(isolationLevel().id())
                 .setTopics(List.of(new ListOffsetsTopic().setName(route.name())
                         .setPartitions(List.of(new ListOffsetsPartition()
                                 .setPartitionIndex(partition).setTimestamp(position)))));
     }
 
-    private byte isolationLevel() {
-        return (isCommitted ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED).id();
+    private IsolationLevel isolationLevel() {
+        return isCommitted ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED;
     }
 
     /** Fetches once, without a session. */
     CompletableFuture<PartitionData> fetch(TopicRoute route, long offset, int maxBytes,
             int maxWaitMs) {
-        FetchRequestData request = new FetchRequestData().setMinBytes(1).setMaxBytes(maxBytes)
-                .setMaxWaitMs(maxWaitMs).setIsolationLevel(isolationLevel())
-                .setTopics(List.of(new FetchTopic().setTopicId(route.id())
-                        .setPartitions(List.of(new FetchPartition().setPartition(partition)
-                                .setFetchOffset(offset).setPartitionMaxBytes(maxBytes)))));
+        OneOffFetch fetch = OneOffFetch.asConsumer(maxBytes, isolationLevel()).waitingUpTo(maxWaitMs)
+                .add(new TopicIdPartition(route.id(), partition, route.name()), offset);
         return gateway
-                .call(topic.user(), route.leader(partition), FETCH_VERSION, request, FetchResponseData.class)
+                .call(topic.user(), route.leader(partition), OneOffFetch.VERSION, fetch.request(),
+                        FetchResponseData.class)
                 .thenApply(response -> partitionOf(response, offset));
     }
 
     private static PartitionData partitionOf(FetchResponseData response, long offset) {
-        RestError.check(response.errorCode(), null);
-        if (response.responses().isEmpty())
+        PartitionData data = OneOffFetch.onlyResult(response);
+        if (data == null)
             throw RestError.throttled(response.throttleTimeMs());
-        PartitionData data = response.responses().getFirst().partitions().getFirst();
         if (data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code())
             throw new RestError(416, 416, "The partition has no offset " + offset
                     + ": it was deleted, or is beyond the end. Begin with offset=earliest or offset=latest.");

@@ -36,7 +36,7 @@ final class TailWatches {
             watch = new TailWatch(reader.topic().user(),
                     gateway.onLoop(() -> reader.fetch(route, offset, ReadOptions.MAX_BYTES, WAIT_MS))
                             .thenApply(Optional::of)
-                            .exceptionallyCompose(_ -> gateway.pause(Gateway.RETRY_PAUSE_MS)
+                            .exceptionallyCompose(_ -> gateway.pause(Gateway.RETRIES.minPauseMs())
                                     .thenApply(_ -> Optional.empty()))
                             .whenCompleteAsync((_, _) -> watches.remove(position), gateway.loop()));
             watches.put(position, watch);

@@ -2,11 +2,11 @@ package io.tidemark.broker.rest.write;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.tidemark.broker.peer.ProduceMessages;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.rest.client.TopicQuery;
 import io.tidemark.broker.rest.client.TopicRoute;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,10 +15,9 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.apache.kafka.common.message.ProduceRequestData;
-import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
-import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -26,8 +25,6 @@ import org.apache.kafka.common.utils.Utils;
  * to each leader. A round is built by a worker, and its responses are applied on the event loop.
  */
 final class TopicWrite {
-    private static final short PRODUCE_VERSION = 12;
-    private static final short ALL_REPLICAS = -1;
     private static final int REPLICATION_TIMEOUT_MS = 15_000;
     /** No round begins later, so that the reply is there before the listener gives up. */
     private static final int MAX_DURATION_MS = 30_000;
@@ -73,33 +70,30 @@ final class TopicWrite {
     }
 
     private CompletableFuture<Void> send(TopicRoute route) {
-        Map<Integer, List<PartitionProduceData>> byLeader = new HashMap<>();
+        Map<Integer, Map<Integer, MemoryRecords>> byLeader = new HashMap<>();
         pending.forEach((index, write) -> {
             try {
-                byLeader.computeIfAbsent(route.leader(index), _ -> new ArrayList<>())
-                        .add(new PartitionProduceData().setIndex(index)
-                                .setRecords(write.nextBatch()));
+                byLeader.computeIfAbsent(route.leader(index), _ -> new HashMap<>()).put(index,
+                        write.nextBatch());
             } catch (RestError e) {
                 write.onFailure(e);
             }
         });
         return gateway.onLoop(() -> CompletableFuture.allOf(byLeader.entrySet().stream()
-                .map(each -> send(route.name(), each.getKey(), each.getValue()))
+                .map(each -> send(route.id(), each.getKey(), each.getValue()))
                 .toArray(CompletableFuture<?>[]::new))).thenCompose(_ -> next());
     }
 
-    private CompletableFuture<Void> send(String name, int leader,
-            List<PartitionProduceData> batches) {
-        ProduceRequestData request = new ProduceRequestData().setAcks(ALL_REPLICAS)
-                .setTimeoutMs(REPLICATION_TIMEOUT_MS);
-        request.topicData()
-                .add(new TopicProduceData().setName(name).setPartitionData(batches));
-        return gateway.call(topic.user(), leader, PRODUCE_VERSION, request, ProduceResponseData.class)
-                .thenAccept(response -> response.responses().forEach(ofTopic -> ofTopic.partitionResponses()
-                        .forEach(each -> of(each.index()).onResponse(each))))
+    private CompletableFuture<Void> send(Uuid topicId, int leader, Map<Integer, MemoryRecords> batches) {
+        return gateway
+                .call(topic.user(), leader, ProduceMessages.VERSION,
+                        ProduceMessages.request(topicId, batches, REPLICATION_TIMEOUT_MS),
+                        ProduceResponseData.class)
+                .thenAccept(response -> ProduceMessages.results(response)
+                        .forEach(result -> of(result.index()).onResponse(result)))
                 .exceptionally(failure -> {
                     RestError error = RestError.of(failure);
-                    batches.forEach(each -> of(each.index()).onFailure(error));
+                    batches.keySet().forEach(index -> of(index).onFailure(error));
                     return null;
                 });
     }
@@ -117,7 +111,8 @@ final class TopicWrite {
             return completedFuture(null);
         return pending.values().stream().map(PartitionWrite::obstacle).filter(Objects::nonNull)
                 .max(Comparator.comparingLong(RestError::retryAfterMs))
-                .map(error -> gateway.backOff(topic, error)).orElseGet(() -> completedFuture(null))
+                .map(error -> gateway.backOff(topic, error, startMs))
+                .orElseGet(() -> completedFuture(null))
                 .thenCompose(_ -> gateway.route(topic))
                 .handleAsync((route, failure) -> route != null ? send(route)
                         : withoutRoute(RestError.of(Objects.requireNonNull(failure))), gateway.workers())

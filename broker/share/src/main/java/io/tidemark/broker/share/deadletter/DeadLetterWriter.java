@@ -1,6 +1,7 @@
 package io.tidemark.broker.share.deadletter;
 
 import io.tidemark.broker.api.TopicCreator;
+import io.tidemark.broker.peer.BrokerClient;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
@@ -34,35 +35,40 @@ public final class DeadLetterWriter implements DeadLetters {
     /** The pause for letters that cannot be written until an operator acts. */
     static final int HOLD_MS = 5_000;
 
-    /** The pause after a topic was created: it is in this broker's metadata a moment later. */
-    static final int CREATION_MS = 200;
+    /** The pause after a request to create a topic, which is in this broker's metadata a moment later. */
+    static final int CREATION_PAUSE_MS = 200;
+
+    /** How long a leader waits for its replicas. Long, since a batch that is sent again is doubled. */
+    private static final int WRITE_TIMEOUT_MS = 30_000;
 
     private final Shard shard;
     private final MetadataCache images;
     private final DeadLetterTopics topics;
     private final LetterQueue.Services services;
     private final TopicCreator creator;
-    private final Map<String, List<PendingLetters>> byMissingTopic = new HashMap<>();
     private final Map<TopicIdPartition, LetterQueue> queues = new HashMap<>();
+
+    /** The letters that wait while their topic is being created, by its name. */
+    private final Map<String, List<PendingLetters>> awaitingTopics = new HashMap<>();
 
     /**
      * Creates a writer without letters.
      *
      * @param shard the one that applies the metadata
      * @param creator creates missing topics
-     * @param peers sends letters to other brokers. It has connections of its own, since responses wait for replicas
+     * @param peers sends letters to their leaders. It has connections of its own, since responses wait for replicas
      * @param io threads that may block
      */
     public DeadLetterWriter(Shard shard, MetadataCache images, ReplicaHost replicas, TopicCreator creator,
             Peers peers, Clock clock, Executor io) {
         this.shard = shard;
         this.images = images;
+        this.creator = creator;
         topics = new DeadLetterTopics(images);
         services = new LetterQueue.Services(shard, clock, topics, replicas, io,
-                new CopyBudget(), new LetterAppends(images, replicas, peers, clock, io),
+                new CopyBudget(), new BrokerClient(shard, clock, images, peers, WRITE_TIMEOUT_MS),
                 new DeadLetterCounts(shard, topics::hasTopic), new LetterObstacles(),
                 new LogLimiter<>(clock, WARNING_MS, MAX_WARNINGS));
-        this.creator = creator;
     }
 
     /** Returns the counts of letters by group. */
@@ -98,22 +104,21 @@ public final class DeadLetterWriter implements DeadLetters {
                 services.obstacles().remove(letters);
                 letters.end();
             }
-            case Destination.Missing(CreatableTopic topic) -> awaitCreation(topic, letters);
+            case Destination.Missing(CreatableTopic topic) -> create(topic, letters);
             case Destination.Unusable(String why) -> hold(letters, why);
             case Destination.Found found ->
                 queues.computeIfAbsent(found.partition(), this::queue).add(letters);
         }
     }
 
-    /** The first letters that miss a topic ask for it, and later ones wait with them. */
-    private void awaitCreation(CreatableTopic topic, PendingLetters letters) {
-        List<PendingLetters> waiting = byMissingTopic.computeIfAbsent(topic.name(), _ -> new ArrayList<>());
+    private void create(CreatableTopic topic, PendingLetters letters) {
+        List<PendingLetters> waiting = awaitingTopics.computeIfAbsent(topic.name(), _ -> new ArrayList<>());
         waiting.add(letters);
         if (waiting.size() > 1)
             return;
-        creator.create(List.of(topic), null, result -> shard.schedule(CREATION_MS, () -> {
-            byMissingTopic.remove(topic.name());
-            waiting.forEach(result.isRefused() ? each -> hold(each, result.problem()) : this::route);
+        creator.create(List.of(topic), null, result -> shard.schedule(CREATION_PAUSE_MS, () -> {
+            awaitingTopics.remove(topic.name());
+            waiting.forEach(result.isRefused() ? held -> hold(held, result.problem()) : this::route);
         }));
     }
 

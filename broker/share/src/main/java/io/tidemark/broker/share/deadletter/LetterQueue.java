@@ -1,5 +1,7 @@
 package io.tidemark.broker.share.deadletter;
 
+import io.tidemark.broker.peer.BrokerClient;
+import io.tidemark.broker.peer.BrokerClient.WriteOutcome;
 import io.tidemark.broker.replica.LocalLeader;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.port.Clock;
@@ -16,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
@@ -51,11 +54,15 @@ final class LetterQueue {
     /** How much of a source's log is read at once, except for a single larger batch. */
     private static final int READ_BYTES = 1 << 20;
 
+    /** The errors with which a leader will never take a batch as it is. */
+    private static final Set<Errors> REFUSALS = Set.of(Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE,
+            Errors.INVALID_RECORD, Errors.INVALID_TIMESTAMP);
+
     private static final Logger LOG = LoggerFactory.getLogger(LetterQueue.class);
 
     /** What the queues of all partitions share. */
     record Services(Shard shard, Clock clock, DeadLetterTopics topics, ReplicaHost replicas, Executor io,
-            CopyBudget budget, LetterAppends appends, DeadLetterCounts counts, LetterObstacles obstacles,
+            CopyBudget budget, BrokerClient client, DeadLetterCounts counts, LetterObstacles obstacles,
             LogLimiter<String> warnings) {
         /** @param subject what the warning is about, such as a group; it begins the line */
         void warn(String subject, String sentences) {
@@ -223,8 +230,7 @@ final class LetterQueue {
             PendingLetters without = batch.removeEmptyPart();
             if (without != null)
                 waiting.addFirst(without);
-            services.appends().append(partition, batch.records(),
-                    result -> services.shard().execute(() -> answered(batch, result)));
+            services.client().write(partition, batch.records(), result -> answered(batch, result));
             return;
         }
         isActive = false;
@@ -240,11 +246,11 @@ final class LetterQueue {
             services.budget().release(bytes);
     }
 
-    private void answered(LetterBatch batch, AppendResult result) {
+    private void answered(LetterBatch batch, WriteOutcome result) {
         release();
         if (result.error() == Errors.NONE)
             written(batch);
-        else if (result.isRefused())
+        else if (REFUSALS.contains(result.error()))
             refused(batch, result);
         else
             failed(batch, result);
@@ -263,12 +269,12 @@ final class LetterQueue {
     }
 
     /** Tries smaller batches until it is clear which letter is refused. */
-    private void refused(LetterBatch batch, AppendResult result) {
+    private void refused(LetterBatch batch, WriteOutcome result) {
         maxLetters = Math.max(1, batch.size() / 2);
         if (batch.size() == 1)
             hold.accept(batch.parts().getFirst().letters(),
                     "%s rejects them with %s. Change the config of that topic.".formatted(
-                            partition.topicPartition(), result));
+                            partition.topicPartition(), describe(result)));
         else {
             countFailure(batch);
             putBack(batch);
@@ -276,17 +282,23 @@ final class LetterQueue {
         begin();
     }
 
-    private void failed(LetterBatch batch, AppendResult result) {
+    private void failed(LetterBatch batch, WriteOutcome result) {
         countFailure(batch);
         if (pauseMs >= LONG_PAUSE_MS) {
-            String why = "%s is not accepting records: %s. %s".formatted(partition.topicPartition(), result,
-                    remedy(result.error()));
+            String why = "%s is not accepting records: %s. %s".formatted(partition.topicPartition(),
+                    describe(result), remedy(result.error()));
             services.warn("Share groups are waiting for their dead-letter topic", why);
             batch.parts().forEach(each -> services.obstacles().put(each.letters(), why));
         }
         putBack(batch);
         services.shard().schedule(pauseMs, this::begin);
         pauseMs = Backoff.doubledMs(pauseMs, MAX_PAUSE_MS, 1);
+    }
+
+    /** The reason against a record says more than the message about its batch. */
+    private static String describe(WriteOutcome result) {
+        return result.refusals().values().stream().findFirst().map(why -> result.error() + ": " + why)
+                .orElse(result.why());
     }
 
     private static String remedy(Errors error) {

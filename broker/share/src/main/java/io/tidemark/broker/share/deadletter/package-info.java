@@ -4,12 +4,12 @@
  *
  * <pre>
  *   the leader of a share partition
- *      | write                                      a missing topic --> is created first
- *      v                                                                    | CreateTopics
+ *      | write
+ *      v
  *   {@link io.tidemark.broker.share.deadletter.DeadLetterWriter} --by dead-letter partition--> {@link io.tidemark.broker.share.deadletter.LetterQueue}
  *                                                        |  one batch at a time, with contents from {@link io.tidemark.broker.share.deadletter.RecordCopier}
  *                                                        v
- *                                                     {@link io.tidemark.broker.share.deadletter.LetterAppends} --> its leader, here or elsewhere
+ *                                                     {@link io.tidemark.broker.peer.BrokerClient} --> its leader, here or elsewhere
  * </pre>
  *
  * <p><b>Nothing is lost</b> as long as this broker leads the source partition: a batch that fails is rebuilt and sent

@@ -1,9 +1,7 @@
 package io.tidemark.broker.share.state;
 
-import io.tidemark.broker.coordinator.CoordinatorRuntime;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
-import io.tidemark.common.metadata.image.TopicImage;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +31,7 @@ public final class GroupLeadership {
     }
 
     private static @Nullable PartitionImage coordinator(ClusterImage image, String groupId) {
-        TopicImage topic = image.topics().topic(Topic.GROUP_METADATA_TOPIC_NAME);
-        return topic == null ? null
-                : topic.partitions().get(CoordinatorRuntime.partitionOf(groupId, topic.partitions().size()));
+        return image.topics().coordinator(Topic.GROUP_METADATA_TOPIC_NAME, groupId);
     }
 
     /** Adds an epoch to the part of a request for one partition. */

@@ -1,7 +1,6 @@
 package io.tidemark.broker.share.store;
 
-import io.tidemark.broker.coordinator.AwaitedResponse;
-import io.tidemark.broker.coordinator.CoordinatorRuntime;
+import io.tidemark.broker.peer.AwaitedResponse;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.share.SharePartitionId;
@@ -10,6 +9,7 @@ import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.broker.share.state.StateRequest;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.port.Shard;
 import java.util.HashMap;
 import java.util.List;
@@ -55,16 +55,12 @@ final class ClusterCoordinatorLink implements CoordinatorLink {
 
     @Override
     public int brokerOf(String coordinatorKey) {
-        TopicImage topic = images.get().topics().topic(Topic.SHARE_GROUP_STATE_TOPIC_NAME);
-        if (topic == null) {
-            topicCreation.run();
-            return PartitionImage.NO_LEADER;
-        }
-        return topic.partitions().get(coordinatorOf(coordinatorKey, topic)).leader();
-    }
-
-    private static int coordinatorOf(String coordinatorKey, TopicImage topic) {
-        return CoordinatorRuntime.partitionOf(coordinatorKey, topic.partitions().size());
+        PartitionImage coordinator = images.get().topics().coordinator(Topic.SHARE_GROUP_STATE_TOPIC_NAME,
+                coordinatorKey);
+        if (coordinator != null)
+            return coordinator.leader();
+        topicCreation.run();
+        return PartitionImage.NO_LEADER;
     }
 
     @Override
@@ -92,7 +88,8 @@ final class ClusterCoordinatorLink implements CoordinatorLink {
         TopicImage topic = images.get().topics().topic(Topic.SHARE_GROUP_STATE_TOPIC_NAME);
         if (topic != null)
             for (StateRequest<?> each : requests) {
-                int coordinator = coordinatorOf(each.partition().coordinatorKey(), topic);
+                int coordinator = TopicsImage.partitionOf(each.partition().coordinatorKey(),
+                        topic.partitions().size());
                 leaderEpochs.put(coordinator, topic.partitions().get(coordinator).leaderEpoch());
             }
         return new RequestOrder(images.brokerId(), images.ownBrokerEpoch(), rounds.getOrDefault(broker, 0L),

@@ -1,7 +1,11 @@
 package io.tidemark.broker.share.deadletter;
 
+import io.tidemark.broker.api.DirectRequests;
 import io.tidemark.broker.api.TopicCreator;
+import io.tidemark.broker.api.records.ProduceApi;
+import io.tidemark.broker.api.records.ScheduleValidation;
 import io.tidemark.broker.placement.ShardPlacement;
+import io.tidemark.broker.produce.SpareThreads;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
@@ -119,6 +123,7 @@ final class DeadLetterFixture {
     /** The outcomes of the next requests to create a topic; at last, the topic is created. */
     final Queue<Outcome<ApiMessage>> creations = new ArrayDeque<>();
     final List<ApiMessage> created = new ArrayList<>();
+    private final DirectRequests ownListener = new DirectRequests();
     private ClusterImage image = ClusterImage.EMPTY;
     private int topics;
     private int done;
@@ -147,6 +152,11 @@ final class DeadLetterFixture {
                 io, scheduler.clock(), faults, images, _ -> _ -> {}, (_, _) -> {}, _ -> RepairSource.NONE,
                 DamageListener.NONE,
                 (context, _) -> withStore(context, io)));
+        ownListener.add(new ProduceApi(images, replicas, scheduler.clock(), (_, _, _, _) -> {
+            throw new AssertionError("a transactional batch");
+        }, (_, _) -> {
+            throw new AssertionError("no topic validates schemas");
+        }, ScheduleValidation.UNSUPPORTED, SpareThreads.NONE, (_, _, _, _, callback) -> callback.accept(null)));
         writer = new DeadLetterWriter(shard, images, replicas,
                 new TopicCreator((_, _, body, _, _, callback) -> {
                     created.add(body);
@@ -204,12 +214,15 @@ final class DeadLetterFixture {
         }
     }
 
-    /** Called by the writer for partitions that broker 2 leads. */
+    /** Called by the writer. Broker 1 serves its requests, and those to broker 2 wait for the test. */
     private void send(int brokerId, short version, ApiMessage request, int timeoutMs,
             Consumer<@Nullable ApiMessage> callback) {
-        if (brokerId != OTHER || version < 13)
+        if (version < 13)
             throw new AssertionError("version " + version + " to broker " + brokerId);
-        sent.add(new Sent((ProduceRequestData) request, callback));
+        if (brokerId == SELF)
+            ownListener.serve(version, request, callback::accept);
+        else
+            sent.add(new Sent((ProduceRequestData) request, callback));
     }
 
     // ---- metadata

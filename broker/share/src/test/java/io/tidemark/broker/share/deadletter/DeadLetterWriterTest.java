@@ -310,7 +310,7 @@ class DeadLetterWriterTest {
         fixture.creations.add(answer(Errors.NONE));
         fixture.reject(0, 0, 1);
         fixture.reject(0, 2, 2);
-        fixture.passMs(DeadLetterWriter.CREATION_MS / 2);
+        fixture.passMs(DeadLetterWriter.CREATION_PAUSE_MS / 2);
         assertThat(fixture.created).singleElement().satisfies(request -> {
             CreatableTopic topic = ((CreateTopicsRequestData) request).topics().iterator().next();
             assertThat(topic.name()).isEqualTo(LETTERS);
@@ -320,7 +320,7 @@ class DeadLetterWriterTest {
         });
         assertThat(fixture.done()).isZero();
         open(Map.of());
-        fixture.passMs(2 * DeadLetterWriter.CREATION_MS);
+        fixture.passMs(2 * DeadLetterWriter.CREATION_PAUSE_MS);
         assertThat(fixture.letters(0)).hasSize(3);
         assertThat(fixture.done()).isEqualTo(2);
     }

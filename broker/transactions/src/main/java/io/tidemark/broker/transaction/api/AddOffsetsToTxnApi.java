@@ -5,13 +5,13 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.TopicCreator;
-import io.tidemark.broker.coordinator.CoordinatorRuntime;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.transaction.coordinator.TransactionCoordinators;
 import io.tidemark.broker.transactional.TransactionalProducer;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.image.TopicsImage;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
@@ -70,7 +70,7 @@ public final class AddOffsetsToTxnApi
             return;
         }
         TopicPartition groupPartition = new TopicPartition(offsets.name(),
-                CoordinatorRuntime.partitionOf(body.groupId(), offsets.partitions().size()));
+                TopicsImage.partitionOf(body.groupId(), offsets.partitions().size()));
         transactions.add(
                 new TransactionalProducer(body.transactionalId(), body.producerId(), body.producerEpoch()),
                 List.of(groupPartition), (short) 0,

@@ -1,7 +1,8 @@
 package io.tidemark.broker.transaction.partition;
 
-import io.tidemark.broker.coordinator.AwaitedResponse;
+import io.tidemark.broker.peer.AwaitedResponse;
 import io.tidemark.broker.peer.Peers;
+import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.transactional.TransactionalProducer;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -256,7 +257,8 @@ final class ShardTransactionVerifier {
 
     /** Markers reach the partitions within a few milliseconds; the next transaction should not wait longer. */
     private long pauseMs(Errors result, long waitedMs) {
-        return result == Errors.CONCURRENT_TRANSACTIONS ? Math.clamp(waitedMs / 2, 1, retryBackoff.pauseMs())
+        return result == Errors.CONCURRENT_TRANSACTIONS
+                ? new RetryPolicy(1, retryBackoff.pauseMs()).pauseMs(waitedMs)
                 : Math.max(retryBackoff.pauseMs(), waitedMs / PAUSE_PART);
     }
 

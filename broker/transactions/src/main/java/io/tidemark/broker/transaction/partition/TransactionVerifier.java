@@ -1,6 +1,5 @@
 package io.tidemark.broker.transaction.partition;
 
-import io.tidemark.broker.coordinator.CoordinatorRuntime;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
@@ -64,11 +63,9 @@ public final class TransactionVerifier implements TransactionVerification {
     }
 
     private int coordinatorOf(String transactionalId) {
-        TopicImage topic = images.get().topics().topic(Topic.TRANSACTION_STATE_TOPIC_NAME);
-        return topic == null ? PartitionImage.NO_LEADER
-                : topic.partitions()
-                        .get(CoordinatorRuntime.partitionOf(transactionalId, topic.partitions().size()))
-                        .leader();
+        PartitionImage coordinator = images.get().topics().coordinator(Topic.TRANSACTION_STATE_TOPIC_NAME,
+                transactionalId);
+        return coordinator == null ? PartitionImage.NO_LEADER : coordinator.leader();
     }
 
     @Override

@@ -57,6 +57,18 @@ public final class TopicsImage {
         return topic.partitions().get(partition);
     }
 
+    /** The partition of an internal topic whose leader coordinates a key, or null if the topic does not exist yet. */
+    public @Nullable PartitionImage coordinator(String internalTopic, String key) {
+        TopicImage topic = topic(internalTopic);
+        return topic == null ? null : topic.partitions().get(partitionOf(key, topic.partitions().size()));
+    }
+
+    /** The index of the partition that coordinates a key, by the same hash as in Kafka. */
+    public static int partitionOf(String key, int partitions) {
+        int hash = key.hashCode();
+        return (hash == Integer.MIN_VALUE ? 0 : Math.abs(hash)) % partitions;
+    }
+
     /** All topics, in the order of their ids. */
     public Collection<TopicImage> all() {
         return byId.values();

@@ -6,7 +6,7 @@ import io.tidemark.common.metadata.image.KnownFeatures;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.junit.jupiter.api.Test;
 
-class SourceSoftwareTest {
+class SourceBrokerTest {
     private static ApiVersionsResponseData withLevel(int level) {
         ApiVersionsResponseData response = new ApiVersionsResponseData();
         response.supportedFeatures().add(new ApiVersionsResponseData.SupportedFeatureKey()
@@ -16,8 +16,8 @@ class SourceSoftwareTest {
 
     @Test
     void neitherTidemarkNorAnUnknownServerPassesForKafka() {
-        assertThat(SourceSoftware.isKafka(withLevel(KnownFeatures.ALL.getFirst().getMaxLevel()))).isFalse();
-        assertThat(SourceSoftware.isKafka(new ApiVersionsResponseData())).isFalse();
-        assertThat(SourceSoftware.isKafka(withLevel(7))).isTrue();
+        assertThat(SourceBroker.isKafka(withLevel(KnownFeatures.ALL.getFirst().getMaxLevel()))).isFalse();
+        assertThat(SourceBroker.isKafka(new ApiVersionsResponseData())).isFalse();
+        assertThat(SourceBroker.isKafka(withLevel(7))).isTrue();
     }
 }

@@ -1,4 +1,4 @@
-package io.tidemark.broker.coordinator;
+package io.tidemark.broker.peer;
 
 import io.tidemark.common.port.Shard;
 import java.util.concurrent.RejectedExecutionException;
@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response to one request to a coordinator, with a timeout; whichever comes first counts. Owned by the shard.
+ * The response to one request, with a timeout; whichever comes first counts. Owned by the shard.
  *
  * @param <T> the response
  */

@@ -1,4 +1,4 @@
-package io.tidemark.broker.peer;
+package io.tidemark.broker.net.link;
 
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTransaction;

@@ -46,10 +46,10 @@ public final class ShareKeys implements FeatureKeys {
             .atLeast(0).served().doc("The maximum that a group may configure.");
     public static final ConfigKey<Boolean> GROUP_SHARE_ASSIGNOR_OFFLOAD_ENABLE = TABLE
             .flag("group.share.assignor.offload.enable", true)
-            .dynamic().noEffect().hidden().doc("Whether the assignment is computed on a separate thread.");
+            .dynamic().hidden().doc("Whether the assignment is computed on a separate thread.");
     public static final ConfigKey<Integer> SHARE_COORDINATOR_CACHED_BUFFER_MAX_BYTES = TABLE
             .bytes("share.coordinator.cached.buffer.max.bytes", 1_048_588)
-            .atLeast(524_288).dynamic().noEffect()
+            .atLeast(524_288).dynamic()
             .doc("The largest buffer that Kafka's share coordinator reuses.");
     public static final ConfigKey<Integer> GROUP_SHARE_RECORD_LOCK_DURATION_MS = TABLE
             .ms("group.share.record.lock.duration.ms", 30_000)
@@ -115,7 +115,7 @@ public final class ShareKeys implements FeatureKeys {
             .doc("The minimum time between two computations of the share group's assignment.");
     public static final ConfigKey<Boolean> SHARE_ASSIGNOR_OFFLOAD_ENABLE = OF_GROUP
             .inheriting("share.assignor.offload.enable", GROUP_SHARE_ASSIGNOR_OFFLOAD_ENABLE)
-            .noEffect().hidden().doc("Whether the assignment is computed on a separate thread.");
+            .hidden().doc("Whether the assignment is computed on a separate thread.");
     public static final ConfigKey<Integer> SHARE_RECORD_LOCK_DURATION_MS = OF_GROUP
             .inheriting("share.record.lock.duration.ms", GROUP_SHARE_RECORD_LOCK_DURATION_MS).atLeast(1_000)
             .within(GROUP_SHARE_MIN_RECORD_LOCK_DURATION_MS, GROUP_SHARE_MAX_RECORD_LOCK_DURATION_MS).served()

@@ -56,8 +56,8 @@ final class ConfigurationPage {
             **For one listener.** Keys marked "listener" may have `listener.name.NAME.` before them, and those of a \
             way to log in `listener.name.NAME.MECHANISM.`; such a line counts for that listener alone.
 
-            **The columns.** *State*: `works`; `accepted`: read and checked, without effect yet; `no effect`: there is \
-            nothing here that it could change. *Change*: `restart`: only in the file; `per broker`: also while the \
+            **The columns.** *State*: `works`; `no effect`: read and checked, so that a file of Kafka \
+            loads, but not used. *Change*: `restart`: only in the file; `per broker`: also while the \
             node runs, for one broker; `per listener`: the same, for one listener of it; `cluster`: also for all \
             brokers at once; `per topic`, `per group`, `per subscription`: for each of them while the cluster runs. \
             Throttles, too, are never in a file.

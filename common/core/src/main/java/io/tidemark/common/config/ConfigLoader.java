@@ -343,9 +343,7 @@ public final class ConfigLoader {
                             ConfigKey.quote(name) + " has no effect: there is no listener of that name.");
                 }
             }
-            withoutEffect(Status.ACCEPTED, "These keys are validated, but have no effect yet: ");
-            withoutEffect(Status.NO_EFFECT,
-                    "These Kafka keys do not apply to Tidemark, and are ignored: ");
+            warnOfKeysWithoutEffect();
         }
 
         /** Such an entry grants less than it was meant to, so it need not stop the start. */
@@ -357,12 +355,13 @@ public final class ConfigLoader {
                             + ", which matches no client: write User:NAME, with semicolons between."));
         }
 
-        private void withoutEffect(Status status, String prefix) {
+        private void warnOfKeysWithoutEffect() {
             List<String> names = set.keySet().stream().sorted()
-                    .filter(name -> NodeKeys.find(name).filter(key -> key.status() == status).isPresent())
+                    .filter(name -> NodeKeys.find(name).filter(key -> key.status() == Status.NO_EFFECT)
+                            .isPresent())
                     .toList();
             if (!names.isEmpty())
-                warnings.add(prefix + String.join(", ", names) + ".");
+                warnings.add("These keys are validated, but have no effect: " + String.join(", ", names) + ".");
         }
     }
 }

@@ -167,7 +167,7 @@ class ConfigLoaderTest {
                 .contains("broker.id is a deprecated name: use node.id.")
                 .contains("\"log.dir\" is set more than once: the last value is used.")
                 .contains(
-                        "These Kafka keys do not apply to Tidemark, and are ignored: num.network.threads.");
+                        "These keys are validated, but have no effect: num.network.threads.");
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.tidemark.controller.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.task.Outcome;
 import io.tidemark.common.task.Outcome.Answered;
 import io.tidemark.controller.active.FakeConnection;
@@ -23,7 +22,6 @@ import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.message.BrokerRegistrationResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +32,6 @@ final class HeartbeatingBroker {
     static final int HEARTBEAT_MS = 250;
     private static final long HOP_MS = 1;
     private static final long RETRY_MS = 100;
-    private static final int ASYNC_TOPICS_TAG = 9_999;
 
     private final LifecycleFixture fixture;
     private final SimulatedShard shard;
@@ -52,7 +49,6 @@ final class HeartbeatingBroker {
     private boolean stops;
     private @Nullable Supplier<StallReport> stalls;
     private OptionalInt capacity = OptionalInt.empty();
-    private @Nullable RawTaggedField formerField;
 
     HeartbeatingBroker(LifecycleFixture fixture, int id, int incarnation) {
         this.fixture = fixture;
@@ -83,12 +79,22 @@ final class HeartbeatingBroker {
         return start();
     }
 
+    /** Sends the heartbeats of a process that has registered with another controller. */
+    HeartbeatingBroker resume(long registeredEpoch) {
+        epoch = registeredEpoch;
+        fixture.ports().set(host(id), ProbeResult.ACCEPTED);
+        shard.execute(this::heartbeat);
+        return this;
+    }
+
     private BrokerRegistrationRequestData registration() {
         BrokerRegistrationRequestData request = new BrokerRegistrationRequestData().setBrokerId(id)
                 .setClusterId(fixture.clusterId()).setIncarnationId(incarnation)
                 .setLogDirs(List.of(directory(id))).setPreviousBrokerEpoch(previousEpoch);
         request.listeners().add(new BrokerRegistrationRequestData.Listener().setName("PLAINTEXT")
                 .setHost(host(id)).setPort(9092));
+        request.features().add(new BrokerRegistrationRequestData.Feature().setName("node.revision")
+                .setMinSupportedVersion((short) 2).setMaxSupportedVersion((short) 2));
         features.forEach((name, level) -> request.features().add(new BrokerRegistrationRequestData.Feature()
                 .setName(name).setMinSupportedVersion((short) 1)
                 .setMaxSupportedVersion(level.shortValue())));
@@ -121,8 +127,6 @@ final class HeartbeatingBroker {
                 .setBrokerEpoch(epoch).setWantFence(wantsFence).setWantShutDown(stops)
                 .setCurrentMetadataOffset(fixture.endOffset() - heldBackBy)
                 .setOfflineLogDirs(List.copyOf(offline));
-        if (formerField != null)
-            request.unknownTaggedFields().add(formerField);
         ReplicaCapacityField.add(request, capacity);
         if (stalls != null)
             StallFields.add(request, stalls.get());
@@ -185,11 +189,6 @@ final class HeartbeatingBroker {
     /** Reports a capacity in all further heartbeats; empty for a release that reports none. */
     void reportCapacity(OptionalInt replicas) {
         capacity = replicas;
-    }
-
-    /** Adds the field that release 1.1.0 sends to all further heartbeats. */
-    void reportAsyncTopics(AsyncTopics topics) {
-        formerField = new RawTaggedField(ASYNC_TOPICS_TAG, topics.toByteArray());
     }
 
     /** Requests a controlled shutdown in all further heartbeats. */

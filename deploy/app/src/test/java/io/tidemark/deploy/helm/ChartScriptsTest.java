@@ -42,7 +42,7 @@ class ChartScriptsTest {
 
                 assertThat(Tidemark.run(arguments, Map.of(), out, out)).as("%s", report).isZero();
                 assertThat(report.toString())
-                        .doesNotContainPattern("(?m)^ *\\S+ +(ignored|accepted|no effect)");
+                        .doesNotContainPattern("(?m)^ *\\S+ +(ignored|no effect)");
             }
         }
     }

@@ -81,7 +81,7 @@ public final class RemoteStorageKeys implements FeatureKeys {
             .atLeast(1).dynamic().doc("How many deletions in remote storage run at once.");
     public static final ConfigKey<Integer> REMOTE_LOG_MANAGER_FOLLOWER_THREAD_POOL_SIZE = TABLE
             .count("remote.log.manager.follower.thread.pool.size", 2)
-            .atLeast(1).dynamic().noEffect()
+            .atLeast(1).dynamic()
             .doc("The threads on which Kafka's followers look up what is in remote storage.");
     public static final ConfigKey<Long> REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND = TABLE
             .bytes("remote.log.manager.copy.max.bytes.per.second", Long.MAX_VALUE)

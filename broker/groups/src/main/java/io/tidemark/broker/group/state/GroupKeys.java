@@ -98,10 +98,10 @@ public final class GroupKeys implements FeatureKeys {
             .atLeast(0).served().doc("The maximum that a group may configure.");
     public static final ConfigKey<Boolean> GROUP_CONSUMER_ASSIGNOR_OFFLOAD_ENABLE = TABLE
             .flag("group.consumer.assignor.offload.enable", true)
-            .dynamic().noEffect().hidden().doc("Whether the assignment is computed on a separate thread.");
+            .dynamic().hidden().doc("Whether the assignment is computed on a separate thread.");
     public static final ConfigKey<Integer> GROUP_COORDINATOR_CACHED_BUFFER_MAX_BYTES = TABLE
             .bytes("group.coordinator.cached.buffer.max.bytes", 1_048_588)
-            .atLeast(524_288).dynamic().noEffect()
+            .atLeast(524_288).dynamic()
             .doc("The largest buffer that Kafka's group coordinator reuses.");
     public static final ConfigKey<Integer> GROUP_CONSUMER_MAX_SIZE = TABLE
             .count("group.consumer.max.size", Integer.MAX_VALUE)
@@ -135,7 +135,7 @@ public final class GroupKeys implements FeatureKeys {
             .served().doc("The minimum time between two computations of the group's assignment.");
     public static final ConfigKey<Boolean> CONSUMER_ASSIGNOR_OFFLOAD_ENABLE = OF_GROUP
             .inheriting("consumer.assignor.offload.enable", GROUP_CONSUMER_ASSIGNOR_OFFLOAD_ENABLE)
-            .noEffect().hidden().doc("Whether the assignment is computed on a separate thread.");
+            .hidden().doc("Whether the assignment is computed on a separate thread.");
 
     @Override
     public List<KeyTable> tables() {

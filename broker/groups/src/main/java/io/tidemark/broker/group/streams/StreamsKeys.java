@@ -57,10 +57,10 @@ public final class StreamsKeys implements FeatureKeys {
             .served().doc("The client tags in which the replicas of a task should differ.");
     public static final ConfigKey<List<String>> GROUP_STREAMS_ASSIGNORS = TABLE
             .list("group.streams.assignors", "sticky").eachOneOf("sticky")
-            .noEffect().doc("The task assignors of streams groups.");
+            .doc("The task assignors of streams groups.");
     public static final ConfigKey<Boolean> GROUP_STREAMS_ASSIGNOR_OFFLOAD_ENABLE = TABLE
             .flag("group.streams.assignor.offload.enable", true)
-            .dynamic().noEffect().hidden().doc("Whether the assignment is computed on a separate thread.");
+            .dynamic().hidden().doc("Whether the assignment is computed on a separate thread.");
     public static final ConfigKey<Integer> GROUP_STREAMS_TASK_OFFSET_INTERVAL_MS = TABLE
             .ms("group.streams.task.offset.interval.ms", 60_000)
             .atLeast(1).served().hidden().doc("How often members report the offsets of their tasks.");
@@ -79,7 +79,7 @@ public final class StreamsKeys implements FeatureKeys {
             .atLeast(0).served().hidden().doc("The maximum that a group may configure.");
     public static final ConfigKey<Optional<String>> GROUP_STREAMS_TOPOLOGY_DESCRIPTION_PLUGIN_CLASS = TABLE
             .optional("group.streams.topology.description.plugin.class", ValueType.CLASS_NAME)
-            .noEffect().doc("A class that stores the descriptions of applications.");
+            .doc("A class that stores the descriptions of applications.");
 
     public static final ConfigKey<Integer> STREAMS_SESSION_TIMEOUT_MS = OF_GROUP
             .inheriting("streams.session.timeout.ms", GROUP_STREAMS_SESSION_TIMEOUT_MS)
@@ -108,7 +108,7 @@ public final class StreamsKeys implements FeatureKeys {
             .served().doc("The task assignor of the streams group.");
     public static final ConfigKey<Boolean> STREAMS_ASSIGNOR_OFFLOAD_ENABLE = OF_GROUP
             .inheriting("streams.assignor.offload.enable", GROUP_STREAMS_ASSIGNOR_OFFLOAD_ENABLE)
-            .noEffect().hidden().doc("Whether the assignment is computed on a separate thread.");
+            .hidden().doc("Whether the assignment is computed on a separate thread.");
     public static final ConfigKey<Integer> STREAMS_TASK_OFFSET_INTERVAL_MS = OF_GROUP
             .inheriting("streams.task.offset.interval.ms", GROUP_STREAMS_TASK_OFFSET_INTERVAL_MS)
             .served().hidden().doc("How often members report the offsets of their tasks.");

@@ -42,7 +42,6 @@ public final class CompactionKeys {
     public static final ConfigKey<Integer> LOG_CLEANER_IO_BUFFER_SIZE = TABLE
             .bytes("log.cleaner.io.buffer.size", 524_288)
             .atLeast(0).dynamic()
-            .noEffect()
             .doc("The size of Kafka's I/O buffers for compaction. Here they are about 2 MiB per thread.");
     public static final ConfigKey<Double> LOG_CLEANER_IO_MAX_BYTES_PER_SECOND = TABLE
             .decimal("log.cleaner.io.max.bytes.per.second", Double.MAX_VALUE)
@@ -50,7 +49,7 @@ public final class CompactionKeys {
                     + " A negative value means no limit.");
     public static final ConfigKey<Double> LOG_CLEANER_IO_BUFFER_LOAD_FACTOR = TABLE
             .decimal("log.cleaner.io.buffer.load.factor", 0.9)
-            .dynamic().noEffect()
+            .dynamic()
             .doc("The load factor of Kafka's table of keys. Here it is fixed.");
     public static final ConfigKey<Long> LOG_CLEANER_BACKOFF_MS = TABLE.ms("log.cleaner.backoff.ms", 15_000L)
             .atLeast(0).dynamic().served().doc("How long compaction waits when there is nothing to compact.");

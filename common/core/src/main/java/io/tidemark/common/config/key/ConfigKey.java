@@ -129,7 +129,6 @@ public final class ConfigKey<T> {
     public String documentation() {
         return switch (status()) {
             case SERVED -> doc;
-            case ACCEPTED -> doc + " Read and checked, without effect yet.";
             case NO_EFFECT -> doc + " Read and checked, without effect.";
         };
     }

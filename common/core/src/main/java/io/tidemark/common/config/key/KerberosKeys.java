@@ -22,11 +22,11 @@ public final class KerberosKeys {
             .doc("The time between two attempts to replace a ticket that is still valid.");
     public static final ConfigKey<Double> SASL_KERBEROS_TICKET_RENEW_JITTER = TABLE
             .decimal("sasl.kerberos.ticket.renew.jitter", 0.05)
-            .dynamic().perListener().noEffect()
+            .dynamic().perListener()
             .doc("The jitter of Kafka's renewals. A node here renews its ticket when a connection needs it.");
     public static final ConfigKey<String> SASL_KERBEROS_KINIT_CMD = TABLE
             .text("sasl.kerberos.kinit.cmd", "/usr/bin/kinit")
-            .dynamicPerBroker().perListener().noEffect()
+            .dynamicPerBroker().perListener()
             .doc("The program with which Kafka renews a cached ticket. A node here never runs it.");
 
     private KerberosKeys() {}

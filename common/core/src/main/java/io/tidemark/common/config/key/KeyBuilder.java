@@ -111,11 +111,6 @@ public final class KeyBuilder<T> {
         return served();
     }
 
-    public KeyBuilder<T> noEffect() {
-        status = Status.NO_EFFECT;
-        return this;
-    }
-
     public KeyBuilder<T> deprecatedFor(String newName) {
         replacedBy = Optional.of(newName);
         return this;

@@ -20,17 +20,17 @@ public final class KeyTable {
 
     /** Creates a table of keys for a node's file. */
     public static KeyTable ofNode(String title) {
-        return new KeyTable(title, Scope.FILE, Status.ACCEPTED);
+        return new KeyTable(title, Scope.FILE, Status.NO_EFFECT);
     }
 
     /** Creates a table of keys for topics. */
     static KeyTable ofTopic(String title) {
-        return new KeyTable(title, Scope.TOPIC, Status.ACCEPTED);
+        return new KeyTable(title, Scope.TOPIC, Status.NO_EFFECT);
     }
 
     /** Creates a table of keys for groups. */
     public static KeyTable ofGroup(String title) {
-        return new KeyTable(title, Scope.GROUP, Status.ACCEPTED);
+        return new KeyTable(title, Scope.GROUP, Status.NO_EFFECT);
     }
 
     /** Creates a table of keys for client metrics subscriptions. */

@@ -73,23 +73,22 @@ public final class ListenerKeys {
             .doc("The listeners that are for controllers. The first one is used to reach them; a node that "
                     + "only is a broker has its name here, but does not listen on it.");
     public static final ConfigKey<List<String>> EARLY_START_LISTENERS = TABLE.list("early.start.listeners")
-            .noEffect()
             .doc("Kafka opens these listeners before the metadata is loaded. Here each listener opens"
                     + " when it can serve requests.");
     public static final ConfigKey<Integer> NUM_NETWORK_THREADS = TABLE.count("num.network.threads", 3)
-            .atLeast(1).dynamic().perListener().noEffect()
+            .atLeast(1).dynamic().perListener()
             .doc("Kafka's network threads. A node here has shards instead, which also serve the "
                     + "requests; `num.shards` sets their number.");
     public static final ConfigKey<Integer> NUM_IO_THREADS = TABLE.count("num.io.threads", 8)
-            .atLeast(1).dynamic().noEffect()
+            .atLeast(1).dynamic()
             .doc("Kafka's request threads. Here a request is served by the shard that owns its partition, "
                     + "and `num.disk.threads` limits the threads that wait for disks.");
     public static final ConfigKey<Integer> BACKGROUND_THREADS = TABLE.count("background.threads", 10)
-            .atLeast(1).dynamic().noEffect()
+            .atLeast(1).dynamic()
             .doc("Kafka's background threads. Here background tasks run on the shards and on the"
                     + " threads of `num.disk.threads`.");
     public static final ConfigKey<Integer> QUEUED_MAX_REQUESTS = TABLE.count("queued.max.requests", 500)
-            .atLeast(1).noEffect()
+            .atLeast(1)
             .doc("How many requests Kafka queues for its request threads. Here there is no such queue; "
                     + "memory is bounded by `queued.max.request.bytes`.");
     public static final ConfigKey<Integer> SOCKET_REQUEST_MAX_BYTES = TABLE

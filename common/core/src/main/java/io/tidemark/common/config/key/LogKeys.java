@@ -170,7 +170,7 @@ public final class LogKeys {
             .key("log.dir.queued.writes.enable", ValueType.FLAG)
             .derived("true with several log directories, otherwise false",
                     values -> values.get(LOG_DIRS).size() > 1)
-            .noEffect().own()
+            .own()
             .doc("Whether appends are written by threads of their log directory. They always are.");
     public static final ConfigKey<Long> LOG_SCRUB_BYTES_PER_SECOND = TABLE
             .bytes("log.scrub.bytes.per.second", 4L << 20).atLeast(0).dynamic().served().own()

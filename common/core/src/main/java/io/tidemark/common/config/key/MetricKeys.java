@@ -27,18 +27,18 @@ public final class MetricKeys {
             .atLeast(1).served().doc("The largest report of its metrics that a client may send (KIP-714).");
     public static final ConfigKey<List<String>> METRIC_REPORTERS = TABLE
             .list("metric.reporters", "org.apache.kafka.common.metrics.JmxReporter")
-            .dynamic().noEffect()
+            .dynamic()
             .doc("Java classes that report metrics. Here metrics are read over HTTP, without a class to load.");
     public static final ConfigKey<String> METRICS_RECORDING_LEVEL = TABLE
             .text("metrics.recording.level", "INFO")
             .oneOfAnyCase("INFO", "DEBUG", "TRACE").doc("The recording level of metrics.");
     public static final ConfigKey<Integer> METRICS_NUM_SAMPLES = TABLE.count("metrics.num.samples", 2)
-            .atLeast(1).noEffect()
+            .atLeast(1)
             .doc("The number of windows over which Kafka measures rates. Here counters are exact, and the"
                     + " reader computes rates.");
     public static final ConfigKey<Long> METRICS_SAMPLE_WINDOW_MS = TABLE
             .ms("metrics.sample.window.ms", 30_000L)
-            .atLeast(1).noEffect().doc("The length of such a window.");
+            .atLeast(1).doc("The length of such a window.");
 
     private MetricKeys() {}
 }

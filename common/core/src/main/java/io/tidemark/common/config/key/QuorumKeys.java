@@ -54,12 +54,12 @@ public final class QuorumKeys {
                     + " 10 s while they are slow.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_RETRY_BACKOFF_MS = TABLE
             .ms("controller.quorum.retry.backoff.ms", 20)
-            .atLeast(0).noEffect()
+            .atLeast(0)
             .doc("The backoff before a failed request to another controller is retried. Here it follows"
                     + " from the election timeout.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_APPEND_LINGER_MS = TABLE
             .ms("controller.quorum.append.linger.ms", 25)
-            .atLeast(0).noEffect()
+            .atLeast(0)
             .doc("How long the leader may batch records before it writes them to disk. Here it batches"
                     + " only while the previous write is in progress.");
     public static final ConfigKey<Integer> CONTROLLER_QUORUM_FETCH_MAX_BYTES = TABLE
@@ -131,7 +131,7 @@ public final class QuorumKeys {
             .doc("Snapshots and old metadata segments beyond this age are deleted; -1 means no limit.");
     public static final ConfigKey<Integer> METADATA_MAX_IDLE_INTERVAL_MS = TABLE
             .ms("metadata.max.idle.interval.ms", 500)
-            .atLeast(0).noEffect()
+            .atLeast(0)
             .doc("How often Kafka's idle controller writes an empty record. Here an idle quorum writes "
                     + "nothing.");
 

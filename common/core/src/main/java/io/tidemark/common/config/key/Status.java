@@ -4,9 +4,7 @@ package io.tidemark.common.config.key;
 public enum Status {
     /** The value is used. */
     SERVED("works"),
-    /** The value is checked, but has no effect yet. */
-    ACCEPTED("accepted"),
-    /** The value is checked, but there is nothing here that it could change. */
+    /** The value is checked, so that Kafka's files load, but nothing reads it. */
     NO_EFFECT("no effect");
 
     private final String label;

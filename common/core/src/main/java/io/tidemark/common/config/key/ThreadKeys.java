@@ -24,7 +24,7 @@ public final class ThreadKeys {
                     + "network and request threads. The number may differ between nodes and between starts.");
     public static final ConfigKey<Integer> SHARD_BALANCE_THRESHOLD_PERCENT = TABLE
             .count("shard.balance.threshold.percent", 50)
-            .between(0, 100).noEffect().own()
+            .between(0, 100).own()
             .doc("The load from which a shard gives replicas to another one. Each replica keeps its shard.");
     public static final ConfigKey<Integer> NUM_DISK_THREADS = TABLE.count("num.disk.threads", 1)
             .derived("twice `num.shards`, at least 4",

@@ -1,18 +1,20 @@
 package io.tidemark.broker.status;
 
+import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.OpenConnection;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
-import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
-import io.tidemark.common.status.DisconnectPart;
 import io.tidemark.common.status.DisconnectRequest;
-import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.DisconnectResult;
+import io.tidemark.common.status.NodeCall;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -44,9 +46,8 @@ public record DisconnectService(ClientNetwork network) implements BrokerService 
 
     @Override
     public List<NodeOperation<?>> operations() {
-        return List.of(new NodeOperation<>(NodeStatusRequest::hasDisconnect, NodeStatusRequest::getDisconnect,
-                OperationRule.onCluster(AclOperation.ALTER), OperationAudit.each(DisconnectService::audit),
-                this::disconnect));
+        return List.of(NodeOperation.of(NodeCall.DISCONNECT, OperationRule.onCluster(AclOperation.ALTER),
+                OperationAudit.each(DisconnectService::audit), this::disconnect));
     }
 
     private static Stream<String> audit(DisconnectRequest request) {
@@ -56,12 +57,13 @@ public record DisconnectService(ClientNetwork network) implements BrokerService 
     }
 
     /** Spares the caller's connection, which must carry the response. */
-    private void disconnect(OperationCall<DisconnectRequest> call) {
+    private CompletionStage<DisconnectResult> disconnect(ClientConnection caller, DisconnectRequest request) {
         List<OpenConnection> selected = network.openConnections().filter(each -> !each.isOpenedByBroker()
-                && !each.equals(call.connection()) && matches(call.arguments(), each)).toList();
-        if (!call.arguments().getDryRun())
+                && !each.equals(caller) && matches(request, each)).toList();
+        if (!request.getDryRun())
             selected.forEach(OpenConnection::disconnect);
-        call.complete(DisconnectPart.newBuilder().setDisconnectedCount(selected.size()));
+        return CompletableFuture
+                .completedStage(DisconnectResult.newBuilder().setConnectionCount(selected.size()).build());
     }
 
     private static boolean matches(DisconnectRequest request, OpenConnection connection) {

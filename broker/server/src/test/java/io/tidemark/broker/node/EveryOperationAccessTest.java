@@ -27,18 +27,23 @@ import io.tidemark.common.mirror.MirroredTopicDescription;
 import io.tidemark.common.status.BackupPart;
 import io.tidemark.common.status.BalancePart;
 import io.tidemark.common.status.BlockedKeyStatus;
+import io.tidemark.common.status.CallPart;
+import io.tidemark.common.status.CallRequest;
 import io.tidemark.common.status.ClientsPart;
 import io.tidemark.common.status.ClientsRequest;
 import io.tidemark.common.status.DamagedReplica;
 import io.tidemark.common.status.Delegation;
 import io.tidemark.common.status.DeletedTopicsPart;
 import io.tidemark.common.status.DeletedTopicsRequest;
+import io.tidemark.common.status.DisconnectRequest;
+import io.tidemark.common.status.DisconnectResult;
 import io.tidemark.common.status.GroupsPart;
 import io.tidemark.common.status.GroupsRequest;
 import io.tidemark.common.status.HostedLog;
 import io.tidemark.common.status.HostedLogsPart;
 import io.tidemark.common.status.ListedSchedule;
 import io.tidemark.common.status.LossesPart;
+import io.tidemark.common.status.NodeCall;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.RemoteStoragePart;
@@ -160,10 +165,45 @@ class EveryOperationAccessTest {
 
     private static NodeStatusRequest withOnly(FieldDescriptor field) {
         NodeStatusRequest.Builder request = NodeStatusRequest.newBuilder();
+        if (field.getNumber() == NodeStatusRequest.CALL_FIELD_NUMBER)
+            return NodeCall.DISCONNECT.request(DisconnectRequest.getDefaultInstance());
         if (field.isRepeated())
             return request.addRepeatedField(field, "open").build();
         return request.setField(field, field.getJavaType() == FieldDescriptor.JavaType.BOOLEAN ? true
                 : request.newBuilderForField(field).build()).build();
+    }
+
+    @Test
+    void theRequestGetsNoFurtherFields() {
+        assertThat(NodeStatusRequest.getDescriptor().getFields()).as("a new operation is a NodeCall")
+                .hasSize(20);
+    }
+
+    @Test
+    void aDisconnectNeedsAlterAndIsAudited() {
+        DisconnectResult result = DisconnectResult.newBuilder().setConnectionCount(3).build();
+        given(NodeCall.response(result).toBuilder());
+        DisconnectRequest arguments = DisconnectRequest.newBuilder().setClientId("loader").build();
+        NodeStatusRequest request = NodeCall.DISCONNECT.request(arguments);
+        assertThat(ask(request, DESCRIBE).node().getMissingRight()).endsWith("may not Alter the cluster");
+
+        StatusParts response = ask(request, AccessRight.onCluster(AclOperation.ALTER));
+
+        assertThat(handled).containsExactly(arguments);
+        assertThat(NodeCall.DISCONNECT.resultIn(response.get(CallPart.class))).contains(result);
+        assertThat(audited).singleElement().asString().contains("loader");
+    }
+
+    @Test
+    void anUnknownOrMalformedCallRunsNothingAndHasNoResult() {
+        for (CallRequest.Builder call : List.of(CallRequest.newBuilder().setName("later"),
+                CallRequest.newBuilder().setName("disconnect").setArguments(ByteString.fromHex("ff")))) {
+            StatusParts response = ask(NodeStatusRequest.newBuilder().setCall(call).build(),
+                    AccessRight.onCluster(AclOperation.ALTER));
+
+            assertThat(handled).isEmpty();
+            assertThat(NodeCall.DISCONNECT.resultIn(response.get(CallPart.class))).isEmpty();
+        }
     }
 
     @Test

@@ -4,9 +4,9 @@ import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.BrokerAnswers;
 import io.tidemark.common.admin.text.ConsoleText;
-import io.tidemark.common.status.DisconnectPart;
 import io.tidemark.common.status.DisconnectRequest;
-import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.DisconnectResult;
+import io.tidemark.common.status.NodeCall;
 import java.net.InetAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,10 +36,9 @@ final class DisconnectClientsCommand extends ConnectingCommand {
         DisconnectRequest request = DisconnectRequest.newBuilder()
                 .setPrincipal(user.isEmpty() || user.startsWith(USER_TYPE) ? user : USER_TYPE + user)
                 .setAddress(normalAddress()).setClientId(clientId).setDryRun(isDryRun).build();
-        BrokerAnswers<DisconnectPart> answers = options.query(cluster -> BrokerAnswers.ask(cluster,
-                NodeStatusRequest.newBuilder().setDisconnect(request), DisconnectPart.class,
-                DisconnectPart::hasDisconnectedCount));
-        int count = answers.byBroker().values().stream().mapToInt(DisconnectPart::getDisconnectedCount).sum();
+        BrokerAnswers<DisconnectResult> answers = options
+                .query(cluster -> BrokerAnswers.call(cluster, NodeCall.DISCONNECT, request));
+        int count = answers.byBroker().values().stream().mapToInt(DisconnectResult::getConnectionCount).sum();
         out().println((isDryRun ? "This would close " : "Closed ") + ConsoleText.count(count, "connection"));
         answers.missing().forEach(each -> err().println(ConsoleText.sanitize(each)));
         return answers.missing().isEmpty() ? 0 : 1;

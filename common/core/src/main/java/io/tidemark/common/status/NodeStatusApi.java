@@ -8,7 +8,8 @@ package io.tidemark.common.status;
  * <p>Fields are added to the messages without a new version, since protobuf ignores fields that it does not know. A
  * node that receives a newer version than its own responds in its own, the newest that it knows.
  *
- * <p>Each field of the request belongs to an operation, which has its own rules of access on the broker.
+ * <p>Each field of the request belongs to an operation, which has its own rules of access on the broker. New
+ * operations share one field, as {@link NodeCall}s.
  */
 public final class NodeStatusApi {
     /**

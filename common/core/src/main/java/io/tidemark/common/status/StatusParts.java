@@ -22,7 +22,7 @@ public record StatusParts(List<Message> all) {
             HostedLogsPart.getDefaultInstance(), DeletedTopicsPart.getDefaultInstance(),
             RemoteStoragePart.getDefaultInstance(), ShareGroupsPart.getDefaultInstance(),
             GroupsPart.getDefaultInstance(), ClientsPart.getDefaultInstance(),
-            DisconnectPart.getDefaultInstance(),
+            CallPart.getDefaultInstance(),
             HistoryPart.getDefaultInstance(), TroublePart.getDefaultInstance(),
             WritersPart.getDefaultInstance(), ScrubPart.getDefaultInstance(),
             LossesPart.getDefaultInstance(),

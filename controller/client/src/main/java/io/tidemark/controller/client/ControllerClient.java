@@ -8,7 +8,6 @@ import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.call.ForwardRequest;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
-import io.tidemark.controller.call.LeaseTerms;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
@@ -46,7 +45,7 @@ public final class ControllerClient {
         channel = new ControllerChannel(shard, environment.clock(), environment.calls(),
                 environment.randomness(), new BrokerHandshake());
         session = new ControllerSession(shard, environment.clock(), environment.randomness(), channel, broker,
-                clusterId, timing, new SessionEvents());
+                clusterId, timing, listener, this::fail);
         puller = new MetadataPuller(shard, channel, environment.pool(), environment.faults(),
                 environment.randomness(), broker.nodeId(),
                 this::onDelta, this::fail);
@@ -179,44 +178,6 @@ public final class ControllerClient {
         public void onRefused(int refusing, int asked, String refusal) {
             if (2 * refusing > asked && !(session.state() instanceof SessionState.Stopped))
                 fail("The controllers rejected broker " + broker.nodeId() + ": " + refusal);
-        }
-    }
-
-    /** Passes the session's events on, and stops the whole client after a fatal one. */
-    private final class SessionEvents implements SessionListener {
-        @Override
-        public void onClusterId(String clusterId, Runnable stored) {
-            listener.onClusterId(clusterId, stored);
-        }
-
-        @Override
-        public void onRegistered(long brokerEpoch) {
-            listener.onRegistered(brokerEpoch);
-        }
-
-        @Override
-        public void onUnfenced(long brokerEpoch) {
-            listener.onUnfenced(brokerEpoch);
-        }
-
-        @Override
-        public void onHeartbeatConfirmed(long sentNanos, LeaseTerms terms) {
-            listener.onHeartbeatConfirmed(sentNanos, terms);
-        }
-
-        @Override
-        public void onFenced(long brokerEpoch) {
-            listener.onFenced(brokerEpoch);
-        }
-
-        @Override
-        public void onShutdownAllowed(boolean agreed) {
-            listener.onShutdownAllowed(agreed);
-        }
-
-        @Override
-        public void onFatal(String sentence) {
-            fail(sentence);
         }
     }
 }

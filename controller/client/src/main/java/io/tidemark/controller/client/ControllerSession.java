@@ -25,6 +25,7 @@ import io.tidemark.controller.client.SessionState.WithEpoch;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
@@ -70,6 +71,7 @@ final class ControllerSession {
     private final BrokerDescription broker;
     private final SessionTiming timing;
     private final SessionListener listener;
+    private final Consumer<String> onFatal;
     private final WatchedCall call;
     private final Backoff backoff;
     private final HeartbeatPacer heartbeats;
@@ -90,15 +92,18 @@ final class ControllerSession {
      * Creates the session of a broker that has not started yet.
      *
      * @param clusterId the cluster id in its log directories; empty if there is none yet
+     * @param onFatal stops the whole client, and then tells the listener
      */
     ControllerSession(Shard shard, Clock clock, Randomness randomness, ControllerChannel channel,
-            BrokerDescription broker, String clusterId, SessionTiming timing, SessionListener listener) {
+            BrokerDescription broker, String clusterId, SessionTiming timing, SessionListener listener,
+            Consumer<String> onFatal) {
         this.shard = shard;
         this.channel = channel;
         this.broker = broker;
         this.clusterId = clusterId;
         this.timing = timing;
         this.listener = listener;
+        this.onFatal = onFatal;
         call = new WatchedCall(shard, channel);
         backoff = new Backoff(randomness, FIRST_RETRY_MS, MAX_RETRY_MS);
         heartbeats = new HeartbeatPacer(broker.nodeId(), timing.heartbeatIntervalMs(), clock, call, backoff,
@@ -330,15 +335,18 @@ final class ControllerSession {
         sendNext();
     }
 
+    /** @param complaint the controller's description for the operator, in whole sentences */
     private void onRefused(Errors error, String complaint) {
-        String why = RegistrationRefusal.sentence(error, complaint, broker.nodeId(), clusterId);
-        switch (RegistrationRefusal.of(error)) {
-            case RETRIABLE -> {
+        String why = complaint.isEmpty() ? "the controllers responded with " + error + "." : complaint;
+        switch (error) {
+            case INCONSISTENT_CLUSTER_ID, INVALID_REGISTRATION, INVALID_REQUEST, UNSUPPORTED_VERSION,
+                    CLUSTER_AUTHORIZATION_FAILED ->
+                fail("Broker " + broker.nodeId() + " cannot register: " + why);
+            default -> {
                 if (!why.equals(lastError))
                     LOG.warn("Failed to register broker {}; retrying: {}", broker.nodeId(), why);
                 retry(why);
             }
-            case FATAL -> fail("Broker " + broker.nodeId() + " cannot register: " + why);
         }
     }
 
@@ -408,11 +416,16 @@ final class ControllerSession {
             completeShutdown(false);
             return;
         }
-        switch (StaleEpochAction.of(image, broker, epoch)) {
-            case StaleEpochAction.AwaitMetadata _ -> awaitMetadata(error);
-            case StaleEpochAction.RegisterAgain _ -> registerAgain();
-            case StaleEpochAction.Terminate(String sentence) -> fail(sentence);
-        }
+        BrokerImage registered = image.brokers().broker(broker.nodeId());
+        if (registered == null && image.brokers().lastEpoch() >= epoch)
+            fail("Broker %d, with epoch %d, was unregistered.".formatted(broker.nodeId(), epoch));
+        else if (registered == null || registered.epoch() <= epoch)
+            awaitMetadata(error);
+        else if (registered.incarnationId().equals(broker.incarnationId()))
+            registerAgain();
+        else
+            fail("Another process registered as broker %d, with epoch %d; this one had epoch %d."
+                    .formatted(broker.nodeId(), registered.epoch(), epoch));
     }
 
     /** Waits for the metadata to show why the epoch is unknown; the session fails if it does not in time. */
@@ -445,7 +458,7 @@ final class ControllerSession {
         if (state instanceof Stopped)
             return;
         stop(sentence);
-        listener.onFatal(sentence);
+        onFatal.accept(sentence);
     }
 
     private void stop(String why) {

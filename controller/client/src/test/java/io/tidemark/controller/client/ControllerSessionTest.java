@@ -153,8 +153,8 @@ class ControllerSessionTest {
         world.begin();
         world.runForMs(100);
         assertThat(world.events)
-                .containsExactly("fatal: Broker 11 cannot register: the controllers are not those "
-                        + "of cluster the-cluster, to which the log directories of broker 11 belong.");
+                .containsExactly(
+                        "fatal: Broker 11 cannot register: the controllers responded with INCONSISTENT_CLUSTER_ID.");
         int calls = world.calls.sent().size();
         world.runForMs(10_000);
         assertThat(world.calls.sent()).hasSize(calls);
@@ -216,6 +216,7 @@ class ControllerSessionTest {
     void anotherProcessThatKeepsTheSameIdIsFatalAfterTheTimeout() {
         world.lead(1);
         lifecycle.registrationError = Errors.DUPLICATE_BROKER_REGISTRATION;
+        lifecycle.registrationComplaint = "another process that is registered as broker 11 is alive.";
         world.begin();
         world.runForMs(SessionWorld.REGISTRATION_TIMEOUT_MS + 10);
         assertThat(world.events)

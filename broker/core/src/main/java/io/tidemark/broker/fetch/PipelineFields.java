@@ -14,15 +14,11 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tagged field with which a follower and its leader pipeline fetches. A leader that does not know the field skips
- * the offer, and so gets plain fetches only.
+ * The tagged field with which a follower and its leader pipeline fetches. In a request it is an int8: the number of
+ * fetches in flight, from 1. In the response it has an int64 for each partition, in the response's order: where the
+ * follower's log must end.
  *
- * <pre>
- *                     request                             response
- *   offer             empty                               empty
- *   pipelined fetch   int8: fetches in flight, from 1     for each partition, in the response's order,
- *                                                         int64: where the follower's log must end
- * </pre>
+ * <p>A follower of release 1.2.0 first sends the field empty, and pipelines only if it gets an empty one back.
  */
 public final class PipelineFields {
     /** The number of the tagged field, far from those that Kafka may use. */
@@ -33,16 +29,6 @@ public final class PipelineFields {
     private PipelineFields() {}
 
     // ---- the follower
-
-    /** Makes a plain fetch ask whether the leader serves pipelined ones. */
-    public static void offer(FetchRequestData request) {
-        add(request, EMPTY);
-    }
-
-    /** Returns whether the response to an {@link #offer} accepts it. */
-    public static boolean isAccepted(FetchResponseData response) {
-        return find(response) != null;
-    }
 
     /** Marks a fetch as pipelined. */
     public static void setInFlight(FetchRequestData request, int fetches) {

@@ -64,7 +64,7 @@ final class FetchPipeline {
 
     // ---- whether to pipeline
 
-    /** Called when the leader has accepted to serve pipelined fetches on this connection. */
+    /** Called when the leader has opened a session on a connection that may pipeline. */
     void enable() {
         isEnabled = true;
     }

@@ -193,8 +193,6 @@ final class LeaderFetcher {
         pipeline.sent(depth > 1);
         if (depth > 1)
             PipelineFields.setInFlight(request, pipeline.size());
-        else if (session.isNew() && lane.mayPipeline())
-            PipelineFields.offer(request);
         hasNudged = false;
         open.send(VERSION, request, this::answered);
     }
@@ -244,7 +242,7 @@ final class LeaderFetcher {
             backOff(++failures);
             return;
         }
-        if (session.isNew() && PipelineFields.isAccepted(response))
+        if (session.isNew() && lane.mayPipeline())
             pipeline.enable();
         session.answered(response.sessionId());
         int bytes = partitions.answered(fetch, response);

@@ -296,23 +296,6 @@ class GatewaySimulationTest {
     }
 
     @Test
-    void aLeaderOfAnEarlierReleaseIsNamed() {
-        GatewayWorld world = new GatewayWorld(1);
-        world.isWriting = false;
-        world.brokers.logs.getFirst().add(new ModelBrokers.ModelRecord("before the downgrade"));
-        List<JsonNode> records = world.await(world.receive(1, 1_000)).body().path("records").valueStream()
-                .toList();
-        world.brokers.isEarlierRelease = true;
-        SimulatedGateway node = world.nodes.getFirst();
-
-        assertThat(List.of(world.await(node.call("/queues/g/receive", "{\"topic\":\"jobs\"}")),
-                world.await(node.call("/queues/g/accept",
-                        "{\"receipts\":[" + records.getFirst().path("receipt") + "]}"))))
-                .allMatch(each -> each.status() == 501
-                        && each.body().toString().contains("runs an earlier release"));
-    }
-
-    @Test
     void theOpenApiFileDescribesExactlyTheRoutesAndTheirVariables() {
         GatewayWorld world = new GatewayWorld(1);
         JsonNode file = world.await(world.call("/openapi.json", "")).body();

@@ -95,8 +95,6 @@ final class ModelBrokers implements LinkDialer {
             .toList();
     final Set<String> members = new HashSet<>();
     final List<ModelLink> links = new ArrayList<>();
-    /** Whether the brokers answer a detached fetch as an earlier release does. */
-    boolean isEarlierRelease;
     boolean hasCoordinator = true;
     private @Nullable MemoryRecords storedBatch;
     private final int[] leaders = IntStream.range(0, PARTITIONS).map(each -> each % BROKERS).toArray();
@@ -265,8 +263,6 @@ final class ModelBrokers implements LinkDialer {
         }
 
         private ApiMessage take(ShareFetchRequestData request) {
-            if (isEarlierRelease)
-                return new ShareFetchResponseData().setErrorCode(Errors.INVALID_REQUEST.code());
             request.topics()
                     .forEach(topic -> topic.partitions().forEach(each -> session.add(each.partitionIndex())));
             ShareFetchableTopicResponse topic = new ShareFetchableTopicResponse();
@@ -298,8 +294,7 @@ final class ModelBrokers implements LinkDialer {
                 return new NodeStatusBody(
                         StatusParts.EMPTY.with(ConsolePart.newBuilder().setDelegated(true).build()).all());
             SettlePart.Builder part = SettlePart.newBuilder();
-            for (LockedRecord each : isEarlierRelease ? List.<LockedRecord>of()
-                    : request.getSettle().getRecordsList()) {
+            for (LockedRecord each : request.getSettle().getRecordsList()) {
                 ModelRecord record = logs.get(each.getPartition()).get((int) each.getOffset());
                 boolean isHeld = leads(each.getPartition()) && !record.isAccepted && !isFree(record)
                         && record.lockId == each.getLockId();

@@ -1,10 +1,13 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.common.metadata.image.NodeRevision;
 import io.tidemark.common.metadata.image.QuorumRecovery;
 import io.tidemark.controller.call.CallStatus;
+import io.tidemark.controller.call.FeatureRanges;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.rpc.Handshake;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,10 @@ final class BrokerHandshake implements Handshake {
     public @Nullable String rejectionReason(String peer, HelloResponse response) {
         if (response.getStatus() == CallStatus.REFUSED)
             return peer + " rejected this broker: " + response.getRefusal();
+        Optional<String> outdated = NodeRevision.refusal(response.getNodeId(),
+                FeatureRanges.toFeatures(response.getFeaturesList()));
+        if (outdated.isPresent())
+            return outdated.get();
         String ours = clusterId;
         String theirs = response.getClusterId();
         if (theirs.isEmpty())

@@ -210,7 +210,6 @@ public final class ClusterBroker {
             host.listen(SimulatedLink.PORT, first(),
                     connection -> new SimulatedFetchHandler(connection, first(),
                             fetchSessionFactory, ++sessions,
-                            world.clients.hasOneRelease() || world.seed.knowsPipelining(id, lives),
                             (request, handle) -> world.clients.onFollowerRequest(this, request, handle)));
             first().execute(this::register);
             every(world.clients.hasDefaultTiming()

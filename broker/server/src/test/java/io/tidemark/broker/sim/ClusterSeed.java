@@ -67,12 +67,4 @@ public record ClusterSeed(long seed, int brokers, int partitions, int replicas, 
     public int shardsOf(int broker) {
         return seed % 2 == 0 && broker == 1 ? 1 : shards;
     }
-
-    /**
-     * Returns whether a broker's process serves pipelined fetches, which release 1.0.0 does not. A third of the seeds have
-     * only that release. In the others every fourth process has it, so that restarts upgrade and downgrade brokers.
-     */
-    boolean knowsPipelining(int broker, long process) {
-        return seed % 3 != 1 && (seed + broker + process) % 4 != 0;
-    }
 }

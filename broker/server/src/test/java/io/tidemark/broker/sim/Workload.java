@@ -52,11 +52,6 @@ public interface Workload {
         return false;
     }
 
-    /** Whether all brokers replicate as the current release does, whatever the seed. */
-    default boolean hasOneRelease() {
-        return false;
-    }
-
     /** Returns how many bytes a second the disk of a broker writes back; 0 for a disk that always keeps up. */
     default long diskBytesPerSecond(int broker) {
         return 0;

@@ -1,13 +1,17 @@
 package io.tidemark.cli.backup;
 
+import io.tidemark.cli.Progress;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.backup.BackupCoordinator;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.DataSize;
 import io.tidemark.common.status.BackupRequest;
 import io.tidemark.common.status.BackupResponse;
+import io.tidemark.common.status.JobProgress;
 import io.tidemark.common.status.PointSummary;
+import io.tidemark.common.system.SystemClock;
 import java.time.Instant;
 import picocli.CommandLine.Option;
 
@@ -29,22 +33,39 @@ abstract class BackupJobCommand extends ConnectingCommand {
 
     abstract void print(BackupResponse result);
 
-    /** Throws if the broker would ignore a part of the request. */
-    void requireSupport(BackupClient client) throws CommandException {}
-
     @Override
     public final Integer call() throws CommandException {
         BackupRequest.Builder request = request();
         try (ClusterClient cluster = options.connect()) {
-            BackupClient client = new BackupClient(cluster);
-            requireSupport(client);
-            BackupResponse result = client.run(request, err());
+            BackupResponse result = run(new BackupCoordinator(cluster), request);
             print(result);
             out().flush();
             result.getWarningsList().forEach(each -> err().println(ConsoleText.sanitize(each)));
             result.getDefectsList().forEach(each -> err().println(ConsoleText.sanitize(each)));
             return result.getDefectsCount() == 0 ? 0 : 1;
         }
+    }
+
+    /** Starts a job, and shows its progress until it has ended. */
+    private BackupResponse run(BackupCoordinator coordinator, BackupRequest.Builder request)
+            throws CommandException {
+        try (Progress progress = new Progress(err(), SystemClock.INSTANCE)) {
+            BackupResponse response = coordinator.start(request);
+            TransferRate rate = new TransferRate();
+            while (response.hasProgress()) {
+                progress.update(describe(response.getProgress())
+                        + rate.suffix(response.getProgress(), SystemClock.INSTANCE.monotonicMs()));
+                response = coordinator.poll(request);
+            }
+            return response;
+        }
+    }
+
+    static String describe(JobProgress progress) {
+        String done = progress.getPhase() + ": " + DataSize.format(progress.getDoneBytes());
+        if (progress.getTotalBytes() > 0)
+            return done + " of " + DataSize.format(progress.getTotalBytes());
+        return progress.getDoneBytes() > 0 ? done : progress.getPhase();
     }
 
     /** The time has milliseconds, so that {@code --at} selects this point with it. */

@@ -2,6 +2,7 @@ package io.tidemark.cli.backup;
 
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.backup.BackupCoordinator;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines;
@@ -28,7 +29,7 @@ final class BackupStatusCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         try (ClusterClient cluster = options.connect()) {
-            BackupLine line = lineOf(new BackupClient(cluster).status());
+            BackupLine line = lineOf(new BackupCoordinator(cluster).status());
             if (json)
                 new JsonLines(out()).write(line);
             else
@@ -44,7 +45,7 @@ final class BackupStatusCommand extends ConnectingCommand {
                 status.getStoresSecrets(),
                 status.getCoordinatorId(), newest, newest.map(_ -> status.getNewestTimeMs()),
                 newest.map(_ -> status.getNewestAgeMs()),
-                status.hasRunning() ? Optional.of(BackupClient.describe(status.getRunning()))
+                status.hasRunning() ? Optional.of(BackupJobCommand.describe(status.getRunning()))
                         : Optional.empty(),
                 unlessEmpty(status.getProblem()), status.getRestoringTopicCount(),
                 unlessEmpty(status.getDamage()),

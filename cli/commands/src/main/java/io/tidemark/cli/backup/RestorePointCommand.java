@@ -1,7 +1,6 @@
 package io.tidemark.cli.backup;
 
 import io.tidemark.cli.Converters;
-import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.Position;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.DataSize;
@@ -103,19 +102,6 @@ final class RestorePointCommand extends BackupJobCommand {
             throw usageError("give either --allow-expiry or --keep-expiring");
         if (replicationFactor != null && replicationFactor < 1)
             throw usageError("--replication-factor must be at least 1");
-    }
-
-    /** An older broker would take a request with a pattern for one to restore the whole cluster. */
-    @Override
-    void requireSupport(BackupClient client) throws CommandException {
-        if (client.status().hasRestores())
-            return;
-        if (pattern != null || until != null || skipDamaged || keepExpiring)
-            throw new CommandException(
-                    "The brokers are of a release without --topics, --until, --skip-damaged "
-                            + "and --keep-expiring; upgrade them");
-        err().println(
-                "The brokers are of a release that does not check whether the restore fits on their disks.");
     }
 
     @Override

@@ -106,11 +106,8 @@ final class VerifyMirrorCommand extends TargetCommand {
     }
 
     private static String whyNotStarted(CopiedPartition copy) {
-        if (!copy.isCopying())
-            return copy.text();
-        return copy.progress().orElseThrow().hasGaps()
-                ? "It lags, or too many partitions are queued: repeat the command."
-                : "Its leader cannot verify copies: upgrade all nodes.";
+        return copy.isCopying() ? "It lags, or too many partitions are queued: repeat the command."
+                : copy.text();
     }
 
     private static VerifiedLine unverified(CopiedPartition copy, String why) {

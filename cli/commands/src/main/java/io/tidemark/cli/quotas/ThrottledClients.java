@@ -50,7 +50,7 @@ record ThrottledClients(Map<Integer, List<ThrottledClient>> clients, List<String
             } else {
                 problems.add("Broker " + node.id() + (result instanceof NodeStatusResult.NotAnswered silent
                         ? " does not answer: " + ConsoleText.sanitize(silent.detail())
-                        : " does not report throttled clients: it is Apache Kafka, or an older Tidemark"));
+                        : " does not report throttled clients: it is Apache Kafka"));
             }
         });
         return new ThrottledClients(clients, problems, count[0]);

@@ -83,13 +83,13 @@ public final class BrokerDrain {
         }
     }
 
-    /** A drain also works without a cordon, which takes another right and a newer release. */
+    /** A drain also works without a cordon, which takes another right. */
     private void cordon(ObservedLayout observed, int id) throws CommandException {
         if (observed.layout().broker(id) == null || observed.placements().get(id).getCordoned())
             return;
         String warning = "Broker " + id + " is not cordoned, and may get new partitions: ";
         if (!observed.placements().isSupported()) {
-            execution.note(warning + "not all brokers are of a release with cordons");
+            execution.note(warning + "not all brokers report their cordons");
             return;
         }
         newlyCordoned.add(id);

@@ -45,8 +45,7 @@ final class ClusterScrub {
         NodeScrub after = switch (result) {
             case NodeStatusResult.Answered answered -> answered(before, answered.parts());
             case NodeStatusResult.NotSupported _ ->
-                before.failed("it cannot scrub its logs: it is Apache Kafka, "
-                        + "or an older Tidemark");
+                before.failed("it cannot scrub its logs: it is Apache Kafka");
             case NodeStatusResult.NotAnswered silent ->
                 nowMs - answeredMs.getOrDefault(brokerId, nowMs) < PATIENCE_MS ? before
                         : before.failed(ConsoleText.sanitize(silent.detail()));
@@ -60,9 +59,6 @@ final class ClusterScrub {
 
     private static NodeScrub answered(NodeScrub before, StatusParts parts) {
         ScrubPart response = parts.get(ScrubPart.class);
-        if (!response.hasScrub())
-            return before.failed("it cannot scrub its logs: it has an older version (" + ConsoleText
-                    .sanitize(parts.node().getVersion()) + ")");
         if (response.getScrub().getRefused())
             return before.failed("too many scrubs run there already; try again later");
         return new NodeScrub(before.brokerId(), response.getScrub(), response.getDamagedReplicasList(),

@@ -71,7 +71,7 @@ record DescribedTopic(TopicDescription topic, List<ConfigEntry> configs, TopicLo
 
     private static String whyUnknown(TopicPartitionInfo partition) {
         return TopicPartitions.hasLeader(partition)
-                ? "broker " + partition.leader().id() + " did not answer, or runs an earlier release"
+                ? "broker " + partition.leader().id() + " did not answer"
                 : "it has no leader";
     }
 

@@ -60,7 +60,7 @@ class VerifyAndRecopyTest {
         List.of(brokers.first, brokers.second).forEach(
                 each -> each.getPartitionsBuilder(0).getVerificationBuilder().setResult(Result.EQUAL));
         assertThat(run(new VerifyMirrorCommand(), "old --wait 0s")).isOne();
-        assertThat(output.toString()).contains("0 of 2", "comparison continues", "upgrade all nodes");
+        assertThat(output.toString()).contains("0 of 2", "comparison continues", "repeat the command");
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.tidemark.common.admin.cluster.NodeStatusResult.NotSupported;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Reason;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.status.DamagedReplica;
-import io.tidemark.common.status.NodeStatusResponse;
 import io.tidemark.common.status.ScrubPart;
 import io.tidemark.common.status.ScrubStatus;
 import io.tidemark.common.status.StatusParts;
@@ -89,13 +88,12 @@ class ClusterScrubTest {
     @Test
     void aBrokerThatCannotScrubIsNamedWithOneSentence() {
         scrub.update(1, new NotSupported(), 0);
-        scrub.update(2, new Answered(
-                StatusParts.EMPTY.with(NodeStatusResponse.newBuilder().setVersion("0.9").build()), 0, 0), 0);
+        scrub.update(2, new NotSupported(), 0);
         assertThat(scrub.isSettled(0)).isTrue();
         assertThat(report.exitCode()).isEqualTo(2);
         assertThat(text()).contains(
                 "Broker 1 did not read everything: it cannot scrub its logs: it is Apache Kafka",
-                "Broker 2 did not read everything: it cannot scrub its logs: it has an older version (0.9).");
+                "Broker 2 did not read everything: it cannot scrub its logs: it is Apache Kafka");
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Which brokers have an authorizer. Each registers that as the level of a feature, of which the cluster has no level. A
- * broker that may serve without one on purpose registers nothing, like those of earlier releases. Stateless.
+ * broker that may serve without one on purpose registers nothing. Stateless.
  */
 public final class BrokerAuthorizers {
     private static final String FEATURE = "authorizer";
@@ -25,8 +25,8 @@ public final class BrokerAuthorizers {
     public static List<SupportedFeature> featuresOf(NodeConfig config) {
         int level = config.get(SecurityKeys.AUTHORIZER_CLASS_NAME).isEmpty() ? ABSENT : PRESENT;
         if (level == ABSENT && config.get(SecurityKeys.ALLOW_SECURITY_REMOVAL))
-            return KnownFeatures.OF_BROKERS;
-        return Stream.concat(KnownFeatures.OF_BROKERS.stream(), Stream.of(
+            return KnownFeatures.ANNOUNCED;
+        return Stream.concat(KnownFeatures.ANNOUNCED.stream(), Stream.of(
                 SupportedFeature.newBuilder().setName(FEATURE).setMinLevel(level).setMaxLevel(level).build()))
                 .toList();
     }

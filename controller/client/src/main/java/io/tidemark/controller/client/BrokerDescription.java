@@ -43,7 +43,7 @@ public record BrokerDescription(int nodeId, Uuid incarnationId, List<Listener> l
     public BrokerDescription(int nodeId, Uuid incarnationId, List<Listener> listeners, Optional<String> rack,
             List<Uuid> logDirectories, long previousEpoch) {
         this(nodeId, incarnationId, listeners, rack, logDirectories, previousEpoch, SyncedReplicas.NONE,
-                KnownFeatures.OF_BROKERS);
+                KnownFeatures.ANNOUNCED);
     }
 
     /** Generates the incarnation id of a new process; like Kafka's, its string form does not begin with a dash. */

@@ -182,7 +182,7 @@ final class CommandForwarder {
             command.request = command.request.toBuilder().setFirstAttemptOffset(metadataEndOffset).build();
         waiting.remove(command);
         inFlight.add(command);
-        channel.call(command.policy.encode(command.request), remainingMs(command), outcome -> {
+        channel.call(command.request, remainingMs(command), outcome -> {
             inFlight.remove(command);
             onOutcome(command, outcome);
             sendWaiting();

@@ -3,7 +3,6 @@ package io.tidemark.controller.client;
 import com.google.protobuf.ByteString;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.ReplicaDirectories;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -76,11 +75,6 @@ final class DirectoryAssignmentReporter {
     /** The value of {@link LogDirectoryStatus#moveCount} for which the image was last found correct. */
     private long verifiedMoves = -1;
 
-    /** Whether all controllers support {@link ReplicaDirectories#DAMAGED}. */
-    private boolean canReportDamage;
-
-    /** Whether all controllers support {@link ReplicaDirectories#FULL}. */
-    private boolean canReportFullDisks;
     private boolean inFlight;
 
     DirectoryAssignmentReporter(int brokerId, LogDirectoryStatus status, Sender sender) {
@@ -96,7 +90,6 @@ final class DirectoryAssignmentReporter {
             verifiedMoves = -1;
         }
         reportedInEpoch = brokerEpoch;
-        checkSupport(image);
         reportLostLogs(image, brokerEpoch);
         reportMovedReplicas(image, brokerEpoch);
         for (Uuid directory : status.offline()) {
@@ -105,15 +98,6 @@ final class DirectoryAssignmentReporter {
             if (!reported.contains(directory))
                 reportOffline(image, brokerEpoch, directory);
         }
-    }
-
-    private void checkSupport(ClusterImage image) {
-        boolean damage = KnownFeatures.isSupportedByVoters(image, KnownFeatures.DAMAGED_REPLICAS, 1);
-        boolean fullDisks = KnownFeatures.isSupportedByVoters(image, KnownFeatures.FULL_REPLICAS, 1);
-        if (damage != canReportDamage || fullDisks != canReportFullDisks)
-            verifiedMoves = -1;
-        canReportDamage = damage;
-        canReportFullDisks = fullDisks;
     }
 
     /** Whether the controllers may still rely on logs that the broker has lost: it must stay fenced then. */
@@ -195,13 +179,11 @@ final class DirectoryAssignmentReporter {
                 "replicas that have moved, are damaged or are on a full disk");
     }
 
-    private boolean isOutdated(Uuid recorded, Uuid directory) {
+    private static boolean isOutdated(Uuid recorded, Uuid directory) {
         if (recorded.equals(directory) || recorded.equals(ReplicaDirectories.LOST))
             return false;
-        if (ReplicaDirectories.isRoomMark(directory))
-            return canReportFullDisks;
-        return directory.equals(ReplicaDirectories.DAMAGED) ? canReportDamage
-                : !recorded.equals(Uuid.ZERO_UUID);
+        return ReplicaDirectories.isRoomMark(directory) || directory.equals(ReplicaDirectories.DAMAGED)
+                || !recorded.equals(Uuid.ZERO_UUID);
     }
 
     private static @Nullable PartitionImage find(ClusterImage image, TopicPartition partition) {

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.jspecify.annotations.Nullable;
 
 /** The state of a broker's own log directories. Called on the broker's shard; must not block. */
 public interface LogDirectoryStatus {
@@ -82,8 +81,8 @@ public interface LogDirectoryStatus {
     /** Called when the controllers no longer rely on this broker's replica of a partition. */
     void forgetLostLog(TopicPartition partition);
 
-    /** The log ends for the next heartbeat; null if this broker never reports any. */
-    default @Nullable LogEndReport logEnds() {
-        return null;
+    /** The log ends for the next heartbeat. */
+    default LogEndReport logEnds() {
+        return LogEndReport.getDefaultInstance();
     }
 }

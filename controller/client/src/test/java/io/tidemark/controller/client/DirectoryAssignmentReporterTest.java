@@ -3,13 +3,10 @@ package io.tidemark.controller.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.metadata.image.Events;
-import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.ReplicaDirectories;
 import io.tidemark.common.metadata.record.PartitionCreated;
-import io.tidemark.common.metadata.record.UuidValues;
-import io.tidemark.common.metadata.record.VoterAdded;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -255,14 +252,6 @@ class DirectoryAssignmentReporterTest {
         assertThat(world.events).last().asString().startsWith("fatal: All log directories of broker 11");
     }
 
-    /** Commits a voter, which supports damaged replicas or has an older release. */
-    private void voter(int id, boolean supportsDamage) {
-        VoterAdded.Builder event = VoterAdded.newBuilder().setVoterId(id)
-                .setDirectoryId(UuidValues.of(new Uuid(8, id)))
-                .addAllFeatures(supportsDamage ? KnownFeatures.OF_CONTROLLERS : KnownFeatures.ALL);
-        world.commit(world.log.append(Events.record().setVoterAdded(event).build()));
-    }
-
     private void recordDirectory(Uuid directory) {
         PartitionImage was = Objects.requireNonNull(world.log.image().topics().partition(TOPIC, 0));
         world.commit(world.log.append(new PartitionChangeBuilder(TOPIC, 0, was)
@@ -272,7 +261,6 @@ class DirectoryAssignmentReporterTest {
     @Test
     void aDamagedReplicaAndItsRepairAreReported() {
         begin(1);
-        voter(1, true);
         currentDirectory = ReplicaDirectories.DAMAGED;
         moves++;
         world.runForMs(2 * SessionWorld.HEARTBEAT_MS);
@@ -285,21 +273,6 @@ class DirectoryAssignmentReporterTest {
         world.runForMs(2 * SessionWorld.HEARTBEAT_MS);
         assertThat(lifecycle.reports.getLast().directories().getFirst().id())
                 .isEqualTo(SessionWorld.DIRECTORY);
-    }
-
-    /** An older controller would take the replica out of the ISR. */
-    @Test
-    void damageIsReportedOnceAllControllersSupportIt() {
-        begin(1);
-        voter(1, true);
-        voter(2, false);
-        currentDirectory = ReplicaDirectories.DAMAGED;
-        moves++;
-        world.runForMs(4 * SessionWorld.HEARTBEAT_MS);
-        assertThat(lifecycle.reports).isEmpty();
-        voter(2, true);
-        world.runForMs(2 * SessionWorld.HEARTBEAT_MS);
-        assertThat(lifecycle.reports).isNotEmpty();
     }
 
     private Uuid lastReported() {
@@ -315,7 +288,6 @@ class DirectoryAssignmentReporterTest {
     @Test
     void aFullDiskIsReportedUntilThereIsRealRoom() {
         begin(1);
-        voter(1, true);
         littleRoom.add(SessionWorld.DIRECTORY);
         change(SessionWorld.DIRECTORY);
         assertThat(lifecycle.reports).as("it was not full").isEmpty();
@@ -329,19 +301,6 @@ class DirectoryAssignmentReporterTest {
         littleRoom.clear();
         change(SessionWorld.DIRECTORY);
         assertThat(lastReported()).isEqualTo(ReplicaDirectories.UNMARKED);
-    }
-
-    /** An older controller would take the replica out of the ISR. */
-    @Test
-    void aFullDiskIsReportedOnceAllControllersSupportIt() {
-        begin(1);
-        voter(1, true);
-        voter(2, false);
-        change(ReplicaDirectories.FULL);
-        assertThat(lifecycle.reports).isEmpty();
-        voter(2, true);
-        world.runForMs(2 * SessionWorld.HEARTBEAT_MS);
-        assertThat(lastReported()).isEqualTo(ReplicaDirectories.FULL);
     }
 
     @Test

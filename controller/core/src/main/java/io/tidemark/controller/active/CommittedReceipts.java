@@ -21,8 +21,6 @@ final class CommittedReceipts {
 
     /** Called for each committed batch that took effect. */
     void onApplied(long offset, MetadataBatch batch) {
-        if (!batch.getWritesReceipts())
-            onMissedBefore(offset + 1);
         if (!batch.hasReceipt())
             return;
         RequestReceipt receipt = batch.getReceipt();

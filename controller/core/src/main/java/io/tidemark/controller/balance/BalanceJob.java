@@ -164,7 +164,7 @@ final class BalanceJob {
             return raise.isDue(now) ? planRaise(now) : plan(now);
         if (now.nowNanos() - sinceNanos > REPORT_NANOS)
             obstacle("waiting for brokers " + missing
-                    + ", which do not report their load; older releases cannot", "" + missing);
+                    + ", which do not report their load", "" + missing);
         return List.of();
     }
 

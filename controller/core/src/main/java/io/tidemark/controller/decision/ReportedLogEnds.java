@@ -15,11 +15,6 @@ public interface ReportedLogEnds {
         }
 
         @Override
-        public boolean mayReport(BrokerImage broker) {
-            return false;
-        }
-
-        @Override
         public boolean await(Election election) {
             return false;
         }
@@ -31,9 +26,6 @@ public interface ReportedLogEnds {
     /** Returns the report of a broker's present registration; null if there is none. */
     @Nullable
     LogEnd of(Election election, BrokerImage broker);
-
-    /** Returns false if the broker is known to be of a release that sends no reports. */
-    boolean mayReport(BrokerImage broker);
 
     /**
      * Postpones an election: it is decided again when a report arrives, and when the wait is over. The first call

@@ -70,6 +70,8 @@ final class Heartbeats {
             response.setErrorCode(Errors.BROKER_ID_NOT_REGISTERED.code());
         } else if (broker.epoch() != request.brokerEpoch() || registrations.isUnderWay(broker.id())) {
             response.setErrorCode(Errors.STALE_BROKER_EPOCH.code());
+        } else if (registrations.refusesRunning(connection, broker)) {
+            response.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
         } else {
             times.onHeartbeat(gapMs(connection, broker));
             stalls.onHeartbeat(broker, report);

@@ -44,8 +44,6 @@ public final class LogEndReports implements ReportedLogEnds {
     private final Runnable elect;
     private final Map<Election, Ballot> ballots = new HashMap<>();
 
-    /** The epochs of the brokers whose heartbeats have no report, by broker id. */
-    private final Map<Integer, Long> withoutReports = new HashMap<>();
     private boolean isCheckScheduled;
     private boolean isWaiting;
 
@@ -60,12 +58,7 @@ public final class LogEndReports implements ReportedLogEnds {
         this.elect = elect;
     }
 
-    /** Takes the report of a heartbeat; null if the broker's release sends none. */
-    public void onHeartbeat(BrokerImage broker, @Nullable LogEndReport report) {
-        if (report == null) {
-            withoutReports.put(broker.id(), broker.epoch());
-            return;
-        }
+    public void onHeartbeat(BrokerImage broker, LogEndReport report) {
         boolean isDue = false;
         for (LogEnd each : report.getEndsList())
             isDue |= add(broker, each);
@@ -101,12 +94,6 @@ public final class LogEndReports implements ReportedLogEnds {
         Ballot ballot = ballots.get(election);
         Report report = ballot == null ? null : ballot.reports.get(broker.id());
         return report == null || report.brokerEpoch() != broker.epoch() ? null : report.end();
-    }
-
-    @Override
-    public boolean mayReport(BrokerImage broker) {
-        Long epoch = withoutReports.get(broker.id());
-        return epoch == null || epoch != broker.epoch();
     }
 
     @Override
@@ -157,7 +144,6 @@ public final class LogEndReports implements ReportedLogEnds {
     /** Clears the state when this node is no longer active. */
     void forget() {
         ballots.clear();
-        withoutReports.clear();
         isWaiting = false;
     }
 }

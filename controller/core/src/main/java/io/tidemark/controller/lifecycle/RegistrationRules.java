@@ -4,8 +4,7 @@ import static io.tidemark.controller.decision.Refusal.refused;
 
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.image.KnownFeatures;
-import io.tidemark.common.metadata.image.QuorumRecovery;
+import io.tidemark.common.metadata.image.NodeRevision;
 import io.tidemark.common.metadata.record.BrokerRegistered;
 import io.tidemark.common.metadata.record.FeatureLevelChanged;
 import io.tidemark.common.metadata.record.Listener;
@@ -29,9 +28,6 @@ final class RegistrationRules {
     /** Directory ids below this one are reserved by Kafka, for instance for none, lost and unknown. */
     private static final long RESERVED_DIRECTORIES = 100;
 
-    /** Releases that support this level of the metadata support recoveries, whatever the cluster's level is. */
-    private static final int LEVEL_OF_RECOVERY = 4;
-
     private final ClusterImage image;
     private final BrokerRegistrationRequestData request;
 
@@ -46,8 +42,8 @@ final class RegistrationRules {
      */
     static Optional<Refusal> refusal(ClusterImage image, BrokerRegistrationRequestData request) {
         RegistrationRules rules = new RegistrationRules(image, request);
-        return rules.identity().or(rules::listeners).or(rules::logDirectories).or(rules::features)
-                .or(rules::recovery);
+        return rules.identity().or(rules::revision).or(rules::listeners).or(rules::logDirectories)
+                .or(rules::features);
     }
 
     /** Returns the event of a valid registration, without its epoch. */
@@ -64,10 +60,15 @@ final class RegistrationRules {
                     .setSecurityProtocol(SecurityProtocol.forId(each.securityProtocol()).name));
         for (Uuid each : request.logDirs())
             event.addLogDirectories(UuidValues.of(each));
-        for (BrokerRegistrationRequestData.Feature each : request.features())
-            event.addFeatures(SupportedFeature.newBuilder().setName(each.name())
-                    .setMinLevel(each.minSupportedVersion()).setMaxLevel(each.maxSupportedVersion()));
-        return event.build();
+        return event.addAllFeatures(featuresOf(request)).build();
+    }
+
+    private static List<SupportedFeature> featuresOf(BrokerRegistrationRequestData request) {
+        return request.features().stream()
+                .map(feature -> SupportedFeature.newBuilder().setName(feature.name())
+                        .setMinLevel(feature.minSupportedVersion())
+                        .setMaxLevel(feature.maxSupportedVersion()).build())
+                .toList();
     }
 
     private Optional<Refusal> identity() {
@@ -155,14 +156,9 @@ final class RegistrationRules {
         return Optional.empty();
     }
 
-    /** A broker of an earlier release would apply the retention of unconfirmed metadata. */
-    private Optional<Refusal> recovery() {
-        BrokerRegistrationRequestData.Feature known = request.features().find(KnownFeatures.METADATA_VERSION);
-        if (QuorumRecovery.isUnconfirmed(image)
-                && (known == null || known.maxSupportedVersion() < LEVEL_OF_RECOVERY))
-            return refused(Errors.UNSUPPORTED_VERSION,
-                    "the quorum was recovered, which its release does not support: upgrade it.");
-        return Optional.empty();
+    private Optional<Refusal> revision() {
+        return NodeRevision.refusal(request.brokerId(), featuresOf(request))
+                .map(why -> new Refusal(Errors.UNSUPPORTED_VERSION, why));
     }
 
     private static Optional<Refusal> invalid(String why) {

@@ -2,6 +2,7 @@ package io.tidemark.controller.lifecycle;
 
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.image.NodeRevision;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.task.LogLimiter;
 import io.tidemark.common.task.Outcome;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
@@ -80,9 +82,7 @@ final class Registrations {
         Refusal refusal = RegistrationRules.refusal(image, request)
                 .orElseGet(() -> refusalForDuplicate(request));
         if (refusal != null) {
-            String line = Printable.of("Broker " + request.brokerId() + " at " + connection.remote()
-                    + " cannot register: " + refusal.why());
-            refusals.admit(line).ifPresent(_ -> LOG.warn("{}", line));
+            logRefusal(connection, request.brokerId(), refusal.why());
             callback.accept(new Outcome.NotDone<>(refusal.error(), refusal.why()));
             return;
         }
@@ -96,6 +96,22 @@ final class Registrations {
             callback.accept(registered(connection, registered, image.endOffset()));
         else
             callback.accept(new Outcome.NotDone<>("The broker is being removed from ISRs and leadership."));
+    }
+
+    /**
+     * A broker that is too old may have registered before the controllers were upgraded, and may still run. Returns
+     * whether this is one, and logs the refusal.
+     */
+    boolean refusesRunning(CallerConnection connection, BrokerImage broker) {
+        Optional<String> refusal = NodeRevision.refusal(broker.id(), broker.features());
+        refusal.ifPresent(why -> logRefusal(connection, broker.id(), why));
+        return refusal.isPresent();
+    }
+
+    private void logRefusal(CallerConnection connection, int brokerId, String why) {
+        String line = Printable
+                .of("Broker " + brokerId + " at " + connection.remote() + " cannot register: " + why);
+        refusals.admit(line).ifPresent(_ -> LOG.warn("{}", line));
     }
 
     /** Returns a refusal if another process with that id is running, or may be. */

@@ -7,9 +7,7 @@ import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
-import io.tidemark.common.metadata.record.AsyncTopics;
 import io.tidemark.common.metadata.record.ConfigResourceType;
-import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.call.StallReport;
 import java.util.List;
 import java.util.Map;
@@ -214,17 +212,6 @@ class DeferredFencingTest {
         brokers.getFirst().kill();
         assertThat(fixture.msUntilFenced(1)).isLessThan(20);
         assertThat(clicks(0).leader()).isEqualTo(2);
-    }
-
-    @Test
-    void asyncTopicsInAHeartbeatOfAnOlderBrokerAreIgnored() {
-        start(0);
-        long offset = fixture.endOffset();
-        brokers.getFirst().reportAsyncTopics(AsyncTopics.newBuilder().addIds(UuidValues.of(CLICKS)).build());
-        fixture.runForMs(3_000);
-        assertThat(fixture.endOffset()).isEqualTo(offset);
-        assertThat(brokers.getFirst().heartbeats()).allMatch(each -> each.errorCode() == 0);
-        assertThat(msFromCutToFencing()).isLessThan(1_600L);
     }
 
     @Test

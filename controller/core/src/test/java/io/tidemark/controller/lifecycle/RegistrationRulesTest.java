@@ -26,6 +26,7 @@ class RegistrationRulesTest {
                 .setLogDirs(List.of(new Uuid(9, 1), new Uuid(9, 2)));
         request.listeners().add(listener("PLAINTEXT"));
         request.features().add(feature(1, 3));
+        request.features().add(feature(1, 1).setName("write.settings")); // as release 1.2.0
         return request;
     }
 
@@ -107,30 +108,24 @@ class RegistrationRulesTest {
     void aBrokerSupportsTheClustersFeatureLevels() {
         for (int[] levels : new int[][] {{1, 1}, {3, 9}}) {
             BrokerRegistrationRequestData request = request();
-            request.features().clear();
+            request.features().remove(request.features().find("metadata.version"));
             request.features().add(feature(levels[0], levels[1]));
             refused(request, Errors.UNSUPPORTED_VERSION, levels[0] + " to " + levels[1]);
         }
         BrokerRegistrationRequestData none = request();
-        none.features().clear();
+        none.features().remove(none.features().find("metadata.version"));
         refused(none, Errors.UNSUPPORTED_VERSION, "none");
         BrokerRegistrationRequestData upsideDown = request();
-        upsideDown.features().clear();
+        upsideDown.features().remove(upsideDown.features().find("metadata.version"));
         upsideDown.features().add(feature(3, 1));
         refused(upsideDown, Errors.INVALID_REGISTRATION, "from level 3");
     }
 
     @Test
-    void aBrokerOfAnEarlierReleaseIsRefusedWhileARecoveryIsUnconfirmed() {
-        ClusterImage recovered = ClusterImage.EMPTY.replay(Events.recovered(1), 1).after()
-                .replay(Events.featureLevel("metadata.version", 3));
-        BrokerRegistrationRequestData current = request();
-        current.features().find("metadata.version").setMaxSupportedVersion((short) 4);
+    void aBrokerBeforeThePreviousReleaseIsRefused() {
+        BrokerRegistrationRequestData request = request();
+        request.features().remove(request.features().find("write.settings"));
 
-        Refusal refusal = RegistrationRules.refusal(recovered, request()).orElseThrow();
-
-        assertThat(refusal.error()).isEqualTo(Errors.UNSUPPORTED_VERSION);
-        assertThat(refusal.why()).contains("the quorum was recovered");
-        assertThat(RegistrationRules.refusal(recovered, current)).isEmpty();
+        refused(request, Errors.UNSUPPORTED_VERSION, "to 1.2.0 first, or stop all nodes");
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.controller.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.task.Outcome;
 import io.tidemark.common.task.Outcome.Answered;
 import java.util.ArrayList;
@@ -28,6 +29,27 @@ class RegistrationsTest {
 
         broker.holdBack(0);
         fixture.runForMs(HeartbeatingBroker.HEARTBEAT_MS + 20);
+        assertThat(fixture.isFenced(1)).isFalse();
+    }
+
+    @Test
+    void aRunningBrokerBeforeThePreviousReleaseIsFencedAndMayReturnUpgraded() {
+        // A registration without features, which the controllers of an older release have stored.
+        long epoch = fixture.endOffset();
+        fixture.write(List.of(Events.registered(1, epoch), Events.unfenced(1, epoch)));
+        fixture.lead();
+        HeartbeatingBroker old = new HeartbeatingBroker(fixture, 1, 1).resume(epoch);
+
+        fixture.runForMs(4 * LifecycleFixture.SESSION_MS);
+
+        assertThat(old.heartbeats()).extracting(BrokerHeartbeatResponseData::errorCode)
+                .containsOnly(Errors.UNSUPPORTED_VERSION.code());
+        assertThat(fixture.isFenced(1)).isTrue();
+
+        old.kill();
+        new HeartbeatingBroker(fixture, 1, 99).start();
+        fixture.runForMs(1_000);
+
         assertThat(fixture.isFenced(1)).isFalse();
     }
 

@@ -6,7 +6,6 @@ import com.google.protobuf.ByteString;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.Events;
-import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.sasl.TokenSecret;
 import io.tidemark.common.task.Outcome;
@@ -14,7 +13,6 @@ import io.tidemark.controller.active.ControllerFixture;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.ForwardRequest;
 import io.tidemark.controller.call.ForwardResponse;
-import io.tidemark.controller.call.RepeatPolicy;
 import io.tidemark.controller.decision.ControllerResult;
 import java.util.List;
 import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
@@ -81,17 +79,6 @@ class DeduplicatedCommandTest {
     }
 
     @Test
-    void aRepeatIsRefusedIfAnOlderControllerMayHaveAppliedIt() {
-        fixture.quorum
-                .commitForeign(MetadataBatch.newBuilder().setEpoch(1).addRecords(Events.barrier(1)).build());
-        fixture.activate(2);
-
-        assertThat(commit(submit(REPEAT)).getStatus()).isEqualTo(CallStatus.REFUSED);
-        assertThat(commit(submit(REPEAT.toBuilder().setFirstAttemptOffset(1).build())).getBody())
-                .isEqualTo(body);
-    }
-
-    @Test
     void aRepeatIsRefusedIfASnapshotMayContainIt() {
         fixture.activate(1);
         fixture.quorum.leaderStops();
@@ -108,12 +95,6 @@ class DeduplicatedCommandTest {
 
         assertThat(commit(submit(FIRST)).getBody()).isEqualTo(body);
         assertThat(commit(submit(REPEAT)).getStatus()).isEqualTo(CallStatus.REFUSED);
-    }
-
-    @Test
-    void anOlderControllerReadsOnlyTheFirstAttempt() {
-        assertThat(ForwardedRequest.isKnown(RepeatPolicy.BY_RECEIPT.encode(FIRST))).isTrue();
-        assertThat(ForwardedRequest.isKnown(RepeatPolicy.BY_RECEIPT.encode(REPEAT))).isFalse();
     }
 
     @Test

@@ -19,7 +19,6 @@ import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.CallerConnection;
 import io.tidemark.controller.call.ForwardRequest;
 import io.tidemark.controller.call.ForwardResponse;
-import io.tidemark.controller.call.RepeatPolicy;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.sim.SeededRandomness;
@@ -131,8 +130,10 @@ class ForwardServiceTest {
     @Test
     void aRepeatedChangeOfAMirrorIsAnsweredWithTheCommittedOffset() throws Exception {
         fixture.activate(1);
-        List<ForwardResponse> replies = call(RepeatPolicy.BY_RECEIPT.encode(ForwardRequest.newBuilder()
-                .setApiKey(NodeStatusApi.KEY).setClientId("mirror").addAttempts(11).addAttempts(22).build()));
+        // In the form of release 1.2.0.
+        List<ForwardResponse> replies = call(ForwardRequest.newBuilder().setApiKey(-1)
+                .setRepeatedApiKey(NodeStatusApi.KEY).setClientId("mirror").addAttempts(11).addAttempts(22)
+                .build());
         assertThat(fixture.inFlight().getFirst().getReceipt().getRequestId()).isEqualTo(11);
         fixture.quorum.commitAll();
         fixture.settle();

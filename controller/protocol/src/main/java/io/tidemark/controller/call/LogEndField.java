@@ -3,7 +3,6 @@ package io.tidemark.controller.call;
 import com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
-import org.jspecify.annotations.Nullable;
 
 /** The tagged field of a BrokerHeartbeat that has a {@link LogEndReport}. Stateless. */
 public final class LogEndField {
@@ -12,22 +11,20 @@ public final class LogEndField {
 
     private LogEndField() {}
 
-    /** Adds the field to a heartbeat, unless the report is null. */
-    public static void add(BrokerHeartbeatRequestData heartbeat, @Nullable LogEndReport report) {
-        if (report != null)
-            heartbeat.unknownTaggedFields().add(new RawTaggedField(TAG, report.toByteArray()));
+    public static void add(BrokerHeartbeatRequestData heartbeat, LogEndReport report) {
+        heartbeat.unknownTaggedFields().add(new RawTaggedField(TAG, report.toByteArray()));
     }
 
-    /** Returns the report of a heartbeat; null if it has none, or one that is malformed. */
-    public static @Nullable LogEndReport read(BrokerHeartbeatRequestData heartbeat) {
+    /** Returns the report of a heartbeat; an empty one if it is missing or malformed. */
+    public static LogEndReport read(BrokerHeartbeatRequestData heartbeat) {
         try {
             for (RawTaggedField each : heartbeat.unknownTaggedFields()) {
                 if (each.tag() == TAG)
                     return LogEndReport.parseFrom(each.data());
             }
-            return null;
+            return LogEndReport.getDefaultInstance();
         } catch (InvalidProtocolBufferException malformed) {
-            return null;
+            return LogEndReport.getDefaultInstance();
         }
     }
 }

@@ -14,10 +14,8 @@ public enum RepeatPolicy {
     /** The controller looks for the request's receipt, and refuses the repeat if it may have missed that. */
     BY_RECEIPT,
 
-    /** Without a receipt, the controller still recognizes the topics of earlier attempts, as release 1.0.0 does. */
+    /** Without a receipt, the controller still recognizes the topics of earlier attempts. */
     BY_RECEIPT_OR_TOPIC_IDS;
-
-    private static final int NO_API_KEY = -1;
 
     /** Brokers decide anew about their own requests, which have no client id. */
     public static RepeatPolicy of(ForwardRequest request) {
@@ -46,14 +44,7 @@ public enum RepeatPolicy {
         return this == BY_RECEIPT || this == BY_RECEIPT_OR_TOPIC_IDS;
     }
 
-    /** Returns a request as it is sent. A controller without receipts cannot read a repeat that depends on them. */
-    public ForwardRequest encode(ForwardRequest request) {
-        return this == BY_RECEIPT && request.getAttemptsCount() > 1
-                ? request.toBuilder().setRepeatedApiKey(request.getApiKey()).setApiKey(NO_API_KEY).build()
-                : request;
-    }
-
-    /** Reverses {@link #encode}. */
+    /** Release 1.2.0 sends the API key of a repeat in another field. Returns the request in its usual form. */
     public static ForwardRequest decode(ForwardRequest sent) {
         return sent.hasRepeatedApiKey()
                 ? sent.toBuilder().setApiKey(sent.getRepeatedApiKey()).clearRepeatedApiKey().build()

@@ -6,11 +6,10 @@ import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
- * The tagged field of a BrokerHeartbeat that says how many replicas the broker can have, as an int32. An older controller
- * ignores it, and an older broker does not send it. Stateless.
+ * The tagged field of a BrokerHeartbeat that says how many replicas the broker can have, as an int32. Stateless.
  */
 public final class ReplicaCapacityField {
-    /** The capacity of a broker with a cordon that the metadata does not show. An older controller ignores it. */
+    /** The capacity of a broker with a cordon that the metadata does not show. */
     public static final int CORDONED = -1;
 
     /** Follows the tag of {@link LogEndField}, which must be added first. */

@@ -105,6 +105,6 @@ public final class AddressExchange implements Handshake {
             return Optional.of(addresses.self())
                     .filter(_ -> handshake.hello().getDirectoryId().equals(directory));
         return addresses.connectedPeer(nodeId).filter(each -> each.getDirectoryId().equals(directory))
-                .flatMap(each -> VoterMessages.toVoter(each.getAddress()).or(() -> names.of(nodeId)));
+                .flatMap(each -> VoterMessages.toVoter(each.getAddress()));
     }
 }

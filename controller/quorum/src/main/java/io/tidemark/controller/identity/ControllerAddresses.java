@@ -205,14 +205,14 @@ public final class ControllerAddresses implements VoterRoutes {
 
         /**
          * The node id alone does not decide: a voter may have been replaced by another one at the same address, and
-         * this node's configuration may not show that yet. A node of an older version is named after its address.
+         * this node's configuration may not show that yet.
          */
         @Override
         public boolean leadsTo(HelloResponse peer) {
             if (peer.hasRaftName())
                 return VoterMessages.toVoter(peer.getRaftName())
                         .filter(each -> endpoint(each).equals(endpoint(name))).isPresent();
-            return peer.getNodeId() == name.nodeId() || (!peer.hasAddress() && address.equals(name));
+            return peer.getNodeId() == name.nodeId();
         }
 
         @Override

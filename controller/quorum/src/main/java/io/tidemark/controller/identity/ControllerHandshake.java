@@ -1,9 +1,9 @@
 package io.tidemark.controller.identity;
 
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.DirectoryIds;
+import io.tidemark.controller.call.FeatureRanges;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.rpc.Handshake;
@@ -41,7 +41,7 @@ public final class ControllerHandshake implements Handshake {
         return HelloRequest.newBuilder().setClusterId(self.clusterId()).setNodeId(self.nodeId())
                 .setDirectoryId(DirectoryIds.of(self.directoryId())).setAdoptionId(self.adoptionId())
                 .setRecoveryId(self.recoveryId())
-                .addAllFeatures(KnownControllers.toRanges(KnownFeatures.OF_CONTROLLERS))
+                .addAllFeatures(FeatureRanges.ANNOUNCED)
                 .setMetadataEndOffset(committed.get().endOffset()).build();
     }
 
@@ -63,8 +63,7 @@ public final class ControllerHandshake implements Handshake {
     /** Raft counts the responses on this connection as that voter's. */
     private @Nullable String validateDirectory(HelloResponse peer) {
         ClusterImage image = committed.get();
-        if (!peer.hasMetadataEndOffset()
-                || !DirectoryIds.isForeignTo(image, peer.getNodeId(), peer.getDirectoryId(),
+        if (!DirectoryIds.isForeignTo(image, peer.getNodeId(), peer.getDirectoryId(),
                         peer.getMetadataEndOffset()))
             return null;
         return HelloHandler.lostDirectory(peer.getNodeId(), DirectoryIds.knownTo(image, peer.getNodeId()),
@@ -76,8 +75,7 @@ public final class ControllerHandshake implements Handshake {
             return peer + " rejected this node: " + response.getRefusal();
         String other = response.getClusterId();
         if (other.isEmpty() || self.clusterId().isEmpty() || other.equals(self.clusterId()))
-            return HelloHandler
-                    .missingLevel(response.getNodeId(), response.getFeaturesList(), committed.get())
+            return HelloHandler.outdated(response.getNodeId(), response.getFeaturesList(), committed.get())
                     .or(() -> HelloHandler.otherQuorum(self, response.getNodeId(), other,
                             response.getRecoveryId()))
                     .orElse(validateDirectory(response));

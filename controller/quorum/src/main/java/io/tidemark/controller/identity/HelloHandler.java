@@ -3,10 +3,13 @@ package io.tidemark.controller.identity;
 import io.tidemark.common.config.Voter;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.image.NodeRevision;
+import io.tidemark.common.metadata.record.SupportedFeature;
 import io.tidemark.controller.call.ActiveController;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.DirectoryIds;
 import io.tidemark.controller.call.FeatureRange;
+import io.tidemark.controller.call.FeatureRanges;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.call.VoterAddress;
@@ -16,7 +19,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Handles hellos. Refuses a node of another cluster, a controller that lacks the level of the metadata, and a voter
+ * Handles hellos. Refuses a node of another cluster, a controller whose release is too old, and a voter
  * whose directory is not the one that the cluster knows: it has lost its votes and could vote twice.
  * All other nodes get the list of voters. Stateless.
  */
@@ -49,7 +52,7 @@ public final class HelloHandler {
                 .setDirectoryId(DirectoryIds.of(self.directoryId()))
                 .setKnownDirectoryId(DirectoryIds.of(known)).setActiveController(active)
                 .setMetadataEndOffset(committed.endOffset()).setRecoveryId(self.recoveryId())
-                .addAllFeatures(KnownControllers.toRanges(KnownFeatures.OF_CONTROLLERS));
+                .addAllFeatures(FeatureRanges.ANNOUNCED);
         if (refusal.isEmpty())
             voters(committed).forEach(each -> response.addVoters(VoterAddress.newBuilder()
                     .setNodeId(each.nodeId()).setHost(each.host()).setPort(each.port())));
@@ -87,17 +90,16 @@ public final class HelloHandler {
                     .formatted(hello.getNodeId(), self.directoryId());
         if (!DirectoryIds.isForeignTo(committed, hello.getNodeId(), hello.getDirectoryId(),
                 hello.getMetadataEndOffset()))
-            return missingLevel(hello.getNodeId(), hello.getFeaturesList(), committed).orElse("");
+            return outdated(hello.getNodeId(), hello.getFeaturesList(), committed).orElse("");
         return lostDirectory(hello.getNodeId(), DirectoryIds.knownTo(committed, hello.getNodeId()),
                 directory);
     }
 
-    /** The refusal of a controller of an earlier release: as the active one it would ignore a part of the metadata. */
-    static Optional<String> missingLevel(int nodeId, List<FeatureRange> announced, ClusterImage committed) {
-        return KnownFeatures.refusalOfController(nodeId,
-                announced.isEmpty() ? KnownFeatures.OF_EARLIER_CONTROLLERS
-                        : KnownControllers.toFeatures(announced),
-                committed);
+    /** The refusal of a controller whose release is too old for this node, or for the metadata. */
+    static Optional<String> outdated(int nodeId, List<FeatureRange> announced, ClusterImage committed) {
+        List<SupportedFeature> features = FeatureRanges.toFeatures(announced);
+        return NodeRevision.refusal(nodeId, features)
+                .or(() -> KnownFeatures.refusalOfController(nodeId, features, committed));
     }
 
     /** The refusal of a controller whose log has another history; one without a cluster id has no log yet. */

@@ -3,7 +3,7 @@ package io.tidemark.controller.identity;
 import io.tidemark.common.config.Voter;
 import io.tidemark.common.metadata.record.SupportedFeature;
 import io.tidemark.controller.call.DirectoryIds;
-import io.tidemark.controller.call.FeatureRange;
+import io.tidemark.controller.call.FeatureRanges;
 import io.tidemark.controller.call.HelloResponse;
 import java.util.List;
 import java.util.Map;
@@ -16,15 +16,12 @@ public final class KnownControllers {
     /** The maximum number of controllers, which is more than any quorum has; further ones are ignored. */
     static final int MAX_CONTROLLERS = 256;
 
-    /** The maximum number of features per controller, which is more than any has; further ones are ignored. */
-    static final int MAX_FEATURES = 256;
-
     /**
      * A controller's identity and features.
      *
      * @param directoryId the id of the directory with its metadata log
      * @param features the supported feature levels
-     * @param address the address that it advertises; empty for a node of an older version
+     * @param address the address that it advertises; empty if that is invalid
      */
     public record ControllerInfo(Uuid directoryId, List<SupportedFeature> features, Optional<Voter> address) {
         public ControllerInfo {
@@ -48,26 +45,10 @@ public final class KnownControllers {
         int nodeId = hello.getNodeId();
         if (byNode.size() >= MAX_CONTROLLERS && !byNode.containsKey(nodeId))
             return;
-        ControllerInfo info = new ControllerInfo(directoryId,
-                toFeatures(hello.getFeaturesList()),
+        ControllerInfo info = new ControllerInfo(directoryId, FeatureRanges.toFeatures(hello.getFeaturesList()),
                 VoterMessages.toVoter(hello.getAddress()));
         if (!info.equals(byNode.put(nodeId, info)))
             listener.run();
-    }
-
-    static List<SupportedFeature> toFeatures(List<FeatureRange> ranges) {
-        return ranges.stream().limit(MAX_FEATURES).map(KnownControllers::toFeature).toList();
-    }
-
-    private static SupportedFeature toFeature(FeatureRange range) {
-        return SupportedFeature.newBuilder().setName(range.getName()).setMinLevel(range.getMinLevel())
-                .setMaxLevel(range.getMaxLevel()).build();
-    }
-
-    /** Converts features to their protobuf form. */
-    static List<FeatureRange> toRanges(List<SupportedFeature> features) {
-        return features.stream().map(each -> FeatureRange.newBuilder().setName(each.getName())
-                .setMinLevel(each.getMinLevel()).setMaxLevel(each.getMaxLevel()).build()).toList();
     }
 
     /** The latest data of a controller. */

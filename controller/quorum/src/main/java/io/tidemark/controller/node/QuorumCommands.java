@@ -53,7 +53,7 @@ final class QuorumCommands {
     private static IntFunction<Optional<ControllerInfo>> known(ControllerIdentity self, Voter address,
             KnownControllers others) {
         return nodeId -> nodeId == self.nodeId()
-                ? Optional.of(new ControllerInfo(self.directoryId(), KnownFeatures.OF_CONTROLLERS,
+                ? Optional.of(new ControllerInfo(self.directoryId(), KnownFeatures.ANNOUNCED,
                         Optional.of(address)))
                 : others.of(nodeId);
     }

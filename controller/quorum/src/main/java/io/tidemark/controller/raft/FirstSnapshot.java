@@ -73,7 +73,7 @@ public record FirstSnapshot(Disk disk, Path directory) {
                 .addListeners(
                         Listener.newBuilder().setName(bound.name()).setSecurityProtocol(bound.protocol().name)
                                 .setHost(config.asVoter().host()).setPort(config.asVoter().port()))
-                .addAllFeatures(KnownFeatures.OF_CONTROLLERS).build();
+                .addAllFeatures(KnownFeatures.ANNOUNCED).build();
     }
 
     private static List<String> peers(ClusterImage image) {

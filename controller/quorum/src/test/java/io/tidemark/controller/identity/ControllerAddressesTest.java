@@ -119,15 +119,14 @@ class ControllerAddressesTest {
     }
 
     @Test
-    void aRouteAcceptsTheNodeWithItsNameOfAnyVersion() {
+    void aRouteAcceptsTheNodeWithItsName() {
         Controller first = new Controller(at(1, "one"));
         Route route = first.route("two");
 
         assertThat(route.leadsTo(new Controller(at(2, "two")).respond(first))).isTrue();
         assertThat(route.leadsTo(new Controller(at(3, "two")).respond(first))).isFalse();
         assertThat(route.leadsTo(HelloResponse.newBuilder().setNodeId(2).build())).isTrue();
-        assertThat(route.leadsTo(HelloResponse.newBuilder().setNodeId(4).build())).as("its successor")
-                .isTrue();
+        assertThat(route.leadsTo(HelloResponse.newBuilder().setNodeId(4).build())).isFalse();
     }
 
     @Test

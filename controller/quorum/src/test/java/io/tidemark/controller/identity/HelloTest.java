@@ -8,6 +8,7 @@ import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.controller.call.ActiveController;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.DirectoryIds;
+import io.tidemark.controller.call.FeatureRanges;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.identity.KnownControllers.ControllerInfo;
@@ -16,11 +17,8 @@ import io.tidemark.sim.SimulatedDisk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the exchange of hellos between controllers, and between brokers and controllers. */
 class HelloTest {
@@ -66,7 +64,7 @@ class HelloTest {
                 .setNodeId(1).setDirectoryId(DirectoryIds.of(DIRECTORY_1))
                 .setKnownDirectoryId(DirectoryIds.of(DIRECTORY_2)).setActiveController(ACTIVE)
                 .setMetadataEndOffset(IMAGE.endOffset())
-                .addAllFeatures(KnownControllers.toRanges(KnownFeatures.OF_CONTROLLERS)).build());
+                .addAllFeatures(FeatureRanges.ANNOUNCED).build());
         assertThat(answer(hello(2, DIRECTORY_2, "")).getStatus()).isEqualTo(CallStatus.ANSWERED);
         assertThat(answer(hello(3, new Uuid(3, 3), "")).getStatus()).isEqualTo(CallStatus.ANSWERED);
     }
@@ -104,16 +102,21 @@ class HelloTest {
         assertThat(caller.rejectionReason("somewhere", response)).contains("might vote twice");
     }
 
-    @ParameterizedTest
-    @CsvSource({"2, ANSWERED", "3, REFUSED"})
-    void aControllerOfAnEarlierReleaseIsRefusedOnceTheLevelIsRaised(int level, CallStatus expected) {
-        ClusterImage image = IMAGE.replay(Events.featureLevel("metadata.version", level));
-        HelloHandler handler = new HelloHandler(identity(1, DIRECTORY_1, "ours"), List::of);
-        HelloRequest broker = HelloRequest.newBuilder().setNodeId(2).build();
-        HelloRequest earlier = broker.toBuilder().setDirectoryId(DirectoryIds.of(DIRECTORY_2)).build();
-        assertThat(Stream.of(earlier, broker, hello(2, DIRECTORY_2, "ours")))
-                .extracting(each -> handler.handle(each, image, ACTIVE).getStatus())
-                .containsExactly(expected, CallStatus.ANSWERED, CallStatus.ANSWERED);
+    @Test
+    void aControllerBeforeThePreviousReleaseIsRefusedInBothDirections() {
+        HelloRequest.Builder peer = hello(2, DIRECTORY_2, "ours").toBuilder().clearFeatures();
+        peer.addFeaturesBuilder().setName("mirror.revision").setMinLevel(1).setMaxLevel(1);
+        requireRefused(peer.build(), "Node 2", "to 1.2.0 first", "stop all nodes");
+        ControllerHandshake caller = new ControllerHandshake(identity(2, DIRECTORY_2, "ours"),
+                new KnownControllers(), () -> IMAGE);
+        HelloResponse.Builder response = answer(caller.hello()).toBuilder().clearFeatures()
+                .addAllFeatures(peer.getFeaturesList());
+        assertThat(caller.rejectionReason("somewhere", response.build())).contains("Node 1", "1.2.0");
+
+        peer.addFeaturesBuilder().setName("write.settings").setMinLevel(1).setMaxLevel(1);
+        assertThat(answer(peer.build()).getStatus()).isEqualTo(CallStatus.ANSWERED);
+        assertThat(caller.rejectionReason("somewhere", response.addFeatures(peer.getFeatures(1)).build()))
+                .isNull();
     }
 
     @Test
@@ -156,13 +159,13 @@ class HelloTest {
         HelloResponse.Builder response = HelloResponse.newBuilder().setStatus(CallStatus.ANSWERED)
                 .setNodeId(1)
                 .setDirectoryId(DirectoryIds.of(DIRECTORY_1)).setClusterId("theirs")
-                .addAllFeatures(KnownControllers.toRanges(KnownFeatures.ALL));
+                .addAllFeatures(FeatureRanges.ANNOUNCED);
         assertThat(handshake.rejectionReason("host:1", response.build())).contains("host:1", "theirs",
                 "ours");
         assertThat(others.of(1)).isEmpty();
         assertThat(handshake.rejectionReason("host:1", response.setClusterId("ours").build())).isNull();
         assertThat(others.of(1))
-                .contains(new ControllerInfo(DIRECTORY_1, KnownFeatures.ALL, Optional.empty()));
+                .contains(new ControllerInfo(DIRECTORY_1, KnownFeatures.ANNOUNCED, Optional.empty()));
         for (int i = 2; i < 2 * KnownControllers.MAX_CONTROLLERS; i++)
             assertThat(handshake.rejectionReason("host:1", response.setNodeId(i).build())).isNull();
         assertThat(others.of(KnownControllers.MAX_CONTROLLERS)).isPresent();

@@ -53,7 +53,8 @@ public final class TaggedFieldFuzzer implements FuzzTarget {
         assertThat(PipelineFields.inFlight(fetch)).isZero();
         fetch.replicaState().setReplicaId(1);
         assertThat(PipelineFields.inFlight(fetch)).isBetween(0, ShardFetchSession.MAX_IN_FLIGHT);
-        return PipelineFields.isAccepted(PipelineFields.answer(fetch, new FetchResponseData(), List.of()));
+        return !PipelineFields.answer(fetch, new FetchResponseData(), List.of()).unknownTaggedFields()
+                .isEmpty();
     }
 
     private static boolean isStallReport(RawTaggedField field) {

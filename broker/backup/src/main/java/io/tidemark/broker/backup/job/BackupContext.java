@@ -106,7 +106,7 @@ public record BackupContext(BrokerContext broker, MirrorController controller, O
         throw new TransientFailure("The metadata of broker " + brokerId() + " lacks " + what + ".");
     }
 
-    /** Throws if some nodes may be of a release without backups. */
+    /** Throws if the level of the metadata has no backups. */
     public void requireLevel() throws IOException {
         if (image().features().level(KnownFeatures.METADATA_VERSION) < KnownFeatures.WITH_BACKUPS)
             throw new IOException("Backups need level " + KnownFeatures.WITH_BACKUPS

@@ -55,7 +55,13 @@ public final class BrokerSteps {
         return run(job, step, () -> {});
     }
 
-    /** As the other method, with a condition that must hold before each poll. */
+    /** Has all brokers do something between the attempts at points. */
+    public StepResult run(BackupJob job, PointStep.Errand errand) throws IOException {
+        PointStep step = PointStep.newBuilder().setPhase(PointStep.Phase.ABANDON).setErrand(errand).build();
+        return run(job, BackupRequest.newBuilder().setPointStep(step.toByteString()));
+    }
+
+    /** Runs a step while a condition holds, which is checked before each poll. */
     public StepResult run(BackupJob job, BackupRequest.Builder step, StepCondition condition)
             throws IOException {
         step.setJobId(context.broker().randomness().nextLong());
@@ -80,7 +86,7 @@ public final class BrokerSteps {
         return merged.build();
     }
 
-    /** Returns the disks by broker id. Fenced and older brokers, and those that do not respond, are absent. */
+    /** Returns the disks by broker id. Fenced brokers, and those that do not respond, are absent. */
     public SortedMap<Integer, DiskReport> measureDisks(boolean withReplicas) throws IOException {
         BackupRequest request = BackupRequest.newBuilder().setPoll(true).setMeasuresDisks(true)
                 .setRestoreStep(DiskQuery.newBuilder().setWithReplicas(withReplicas).build().toByteString())

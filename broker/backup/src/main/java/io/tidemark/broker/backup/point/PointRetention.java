@@ -2,6 +2,7 @@ package io.tidemark.broker.backup.point;
 
 import io.tidemark.broker.backup.job.BackupContext;
 import io.tidemark.broker.backup.job.BackupJob;
+import io.tidemark.broker.backup.job.BrokerSteps;
 import io.tidemark.broker.backup.job.PointStep;
 import io.tidemark.broker.backup.store.BackupKeys;
 import io.tidemark.broker.backup.store.KeptPoints;
@@ -29,7 +30,7 @@ final class PointRetention {
     private static final Pattern FULL_BUCKET = Pattern.compile("QuotaExceeded|StorageFull|HTTP status 507");
 
     private final BackupContext context;
-    private final BrokerErrands errands;
+    private final BrokerSteps brokers;
     private final PointAges ages;
     private final PointSchedule.Verification verification;
     private final long retentionMs;
@@ -38,10 +39,10 @@ final class PointRetention {
     private @Nullable PointName discarded;
     private volatile String notice = "";
 
-    PointRetention(BackupContext context, BrokerErrands errands, PointAges ages,
+    PointRetention(BackupContext context, BrokerSteps brokers, PointAges ages,
             PointSchedule.Verification verification) {
         this.context = context;
-        this.errands = errands;
+        this.brokers = brokers;
         this.ages = ages;
         this.verification = verification;
         retentionMs = context.config(BackupKeys.BACKUP_RETENTION_MS);
@@ -129,8 +130,11 @@ final class PointRetention {
      * made. This happens once for each point, so that a store that is too small is not filled again and again.
      */
     private boolean discardUploads(BackupJob job, PointName unfinished) throws IOException {
-        if (unfinished.equals(discarded)
-                || !errands.isDoneByAll(errands.run(job, PointStep.Errand.FORGET_UPLOADS)))
+        if (unfinished.equals(discarded))
+            return false;
+        List<Integer> done = brokers.run(job, PointStep.Errand.FORGET_UPLOADS).getErrandBrokersList();
+        // A broker that was unfenced meanwhile may still count on its uploads.
+        if (!done.containsAll(BrokerSteps.unfencedBrokers(context.image())))
             return false;
         discarded = unfinished;
         return new PointExpiry(context.store()).discardUploads(unfinished);

@@ -51,10 +51,9 @@ public final class PointSchedule {
 
     private final BackupContext context;
     private final BrokerSteps brokers;
-    private final BrokerErrands errands;
     private final PointAges ages;
     private final PointRetention retention;
-    private final DamageSearch damage;
+    private final PointPlanner planner;
     private final Optional<SecretCipher> cipher;
     private final Backoff backoff;
     private final long startedMs;
@@ -65,10 +64,9 @@ public final class PointSchedule {
     public PointSchedule(BackupContext context, Verification verification) {
         this.context = context;
         brokers = new BrokerSteps(context);
-        errands = new BrokerErrands(context, brokers);
         ages = new PointAges(context.clock(), context.config(BackupKeys.BACKUP_INTERVAL_MS));
-        retention = new PointRetention(context, errands, ages, verification);
-        damage = new DamageSearch(context);
+        retention = new PointRetention(context, brokers, ages, verification);
+        planner = new PointPlanner(context, brokers);
         cipher = context.config(BackupKeys.BACKUP_PASSPHRASE).map(SecretCipher::new);
         backoff = new Backoff(context.broker().randomness(), FIRST_BACKOFF_MS, MAX_BACKOFF_MS);
         startedMs = context.clock().monotonicMs();
@@ -149,7 +147,7 @@ public final class PointSchedule {
     /** Applies the configured retention time to the points that were made with a longer one, as the body of a job. */
     public BackupResponse expire(BackupJob job, boolean isDryRun) throws IOException {
         requireCoordinator();
-        BackupChanged state = new PointPlanner(context, errands, damage, job).requireWriter();
+        BackupChanged state = planner.requireWriter(job);
         return BackupResponse.newBuilder().setExpiry(retention.shorten(job, state, isDryRun)).build();
     }
 
@@ -203,7 +201,7 @@ public final class PointSchedule {
         context.requireLevel();
         PointRun run = new PointRun(context, brokers, cipher, job);
         run.requireLeaders();
-        PointPlan plan = new PointPlanner(context, errands, damage, job).plan(isFull);
+        PointPlan plan = planner.plan(job, isFull);
         try {
             return new MadePoint(plan, run.run(plan));
         } catch (IOException e) {
@@ -231,7 +229,7 @@ public final class PointSchedule {
     private void conclude(BackupJob job, MadePoint made) {
         new DamageMemory(context).replaced(job, made.plan().lostObjects(), made.point().getNumber());
         try {
-            errands.run(job, PointStep.Errand.RECORD_ORIGIN);
+            brokers.run(job, PointStep.Errand.RECORD_ORIGIN);
         } catch (IOException e) {
             LOG.warn("Failed to record the brokers' disks as the writers of the backup. {}",
                     JobQueue.describe(e));

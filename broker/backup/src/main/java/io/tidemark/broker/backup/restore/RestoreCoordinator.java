@@ -49,7 +49,7 @@ public final class RestoreCoordinator {
         RestoreOutcome outcome = new RestoreOutcome();
         RestorePlan plan = new RestorePlanner(context, arguments, outcome, job).plan(image);
         List<MetadataRecord> settings = readSettings(plan, arguments, image, outcome);
-        checkBrokers(plan, arguments, outcome);
+        checkSpace(plan, outcome);
         if (!arguments.getSkipOffsets())
             checkGroups(plan, outcome, job);
         if (arguments.getDryRun())
@@ -90,21 +90,14 @@ public final class RestoreCoordinator {
                 .toList();
     }
 
-    /** Checks that the brokers have room, and support the options. Those of release 1.1.0 report no disks. */
-    private void checkBrokers(RestorePlan plan, RestoreArguments arguments, RestoreOutcome outcome)
-            throws IOException {
+    private void checkSpace(RestorePlan plan, RestoreOutcome outcome) throws IOException {
         if (plan.unfinished().isEmpty())
             return;
         SortedMap<Integer, DiskReport> disks = measurements.measureDisks(true);
         ClusterImage image = context.image();
-        for (BrokerImage each : image.brokers().all()) {
-            if (disks.containsKey(each.id()))
-                continue;
-            String silent = "Broker " + each.id() + " is down or of an earlier release";
-            if (!each.isFenced() && RestoreRun.excludesOlderBrokers(arguments))
-                throw new IOException(silent
-                        + ". --topics, --until and --skip-damaged need all running brokers: upgrade it, or try again.");
-            outcome.warn(silent + ", so the space on its disks is not checked.");
+        for (BrokerImage broker : image.brokers().all()) {
+            if (!disks.containsKey(broker.id()))
+                outcome.warn("Broker " + broker.id() + " is down, so the space on its disks is not checked.");
         }
         new SpaceForecast(plan.unfinished(), image, disks)
                 .requireRoom("The restore does not fit, and has changed nothing.");

@@ -53,14 +53,12 @@ public record RestoreParticipant(BackupContext context, GroupCoordinators groups
 
     /** Returns the topics that the metadata shows as being restored from the point, by their ids in it. */
     private static Map<String, TopicImage> targets(ClusterImage image, RestoreStep step) {
-        Set<String> names = step.getTopicsCount() > 0 || step.getTopic().isEmpty()
-                ? Set.copyOf(step.getTopicsList()) : Set.of(step.getTopic());
+        Set<String> names = Set.copyOf(step.getTopicsList());
         Map<String, TopicImage> targets = new HashMap<>();
         for (MirroredTopicChanged each : image.mirrors().beingRestored()) {
             TopicImage topic = Objects
                     .requireNonNull(image.topics().topic(UuidValues.toUuid(each.getTopicId())));
-            if (each.getRestorePoint().equals(step.getPoint())
-                    && (names.isEmpty() || names.contains(topic.name())))
+            if (each.getRestorePoint().equals(step.getPoint()) && names.contains(topic.name()))
                 targets.put(UuidValues.toUuid(each.getRestoredTopicId()).toString(), topic);
         }
         return targets;

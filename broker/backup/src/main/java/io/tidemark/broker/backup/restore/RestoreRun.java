@@ -39,9 +39,6 @@ final class RestoreRun {
     private static final int PARTITIONS_PER_CHANGE = 500;
     private static final int SETTINGS_KIB_PER_CHANGE = 1_000;
 
-    /** With this name, a broker of release 1.1.0 finds no topic for a step. */
-    private static final String NO_TOPIC = "*";
-
     private static final Logger LOG = LoggerFactory.getLogger(RestoreRun.class);
 
     private final BackupContext context;
@@ -57,11 +54,6 @@ final class RestoreRun {
         this.arguments = arguments;
         this.outcome = outcome;
         this.job = job;
-    }
-
-    /** Whether a broker of release 1.1.0 would ignore a part of the steps. */
-    static boolean excludesOlderBrokers(RestoreArguments arguments) {
-        return arguments.hasTopicPattern() || arguments.hasUntilMs() || arguments.getSkipDamaged();
     }
 
     /**
@@ -191,8 +183,6 @@ final class RestoreRun {
             RestoreStep.Phase phase) {
         RestoreStep step = RestoreStep.newBuilder().setPhase(phase)
                 .setPoint(PointName.of(plan.point()).toString())
-                .setTopic(excludesOlderBrokers(arguments) ? NO_TOPIC
-                        : RestorePlan.nameHere(arguments, arguments.getTopic()))
                 .addAllTopics(topics.stream().map(PlannedTopic::name).toList()).addAllLimits(plan.limits())
                 .setOnDamage(arguments.getSkipDamaged() ? RestoreStep.OnDamage.SKIP
                         : RestoreStep.OnDamage.STOP_PARTITION)

@@ -59,7 +59,7 @@ class ForkSurveyTest {
     void oneBrokerOnItsOriginalDisksShowsThatTheClusterIsNoCopy() {
         StepResult.Builder origins = StepResult.newBuilder().addEvidenceOfCopies("copied");
 
-        assertThat(BrokerErrands.evidenceOfCopy(origins.build())).contains("copied");
-        assertThat(BrokerErrands.evidenceOfCopy(origins.addOriginalBrokers(2).build())).isEmpty();
+        assertThat(PointPlanner.evidenceOfCopy(origins.build())).contains("copied");
+        assertThat(PointPlanner.evidenceOfCopy(origins.addOriginalBrokers(2).build())).isEmpty();
     }
 }

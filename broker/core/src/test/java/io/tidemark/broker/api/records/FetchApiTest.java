@@ -32,6 +32,7 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -399,10 +400,7 @@ class FetchApiTest {
     @Test
     void pipelinedFetchEndsTheWaitOfTheOneBefore() throws Exception {
         id = broker.topicOn("r", TestBroker.SELF, TestBroker.OTHER);
-        FetchRequestData offer = asFollower(at(0, 0)).setSessionEpoch(FIRST);
-        PipelineFields.offer(offer);
-        FetchResponseData opened = fetch(offer);
-        assertThat(PipelineFields.isAccepted(opened)).isTrue();
+        FetchResponseData opened = fetch(asFollower(at(0, 0)).setSessionEpoch(FIRST));
         for (int epoch = 1; epoch <= 2; epoch++) {
             FetchRequestData next = asFollower(at(0, 0)).setSessionId(opened.sessionId())
                     .setSessionEpoch(epoch).setMaxWaitMs(NO_TIMEOUT_MS);
@@ -413,10 +411,15 @@ class FetchApiTest {
     }
 
     @Test
-    void consumerCannotPipeline() throws Exception {
-        FetchRequestData offer = request(0, FIRST, at(0, 0));
-        PipelineFields.offer(offer);
-        assertThat(PipelineFields.isAccepted(fetch(offer))).isFalse();
+    void theOfferOfRelease120ToPipelineIsAcceptedOnlyFromAFollower() throws Exception {
+        id = broker.topicOn("r", TestBroker.SELF, TestBroker.OTHER);
+        RawTaggedField offer = new RawTaggedField(10_000, new byte[0]);
+        FetchRequestData ofFollower = asFollower(at(0, 0)).setSessionEpoch(FIRST);
+        FetchRequestData ofConsumer = request(0, FIRST, at(0, 0));
+        List.of(ofFollower, ofConsumer).forEach(request -> request.unknownTaggedFields().add(offer));
+
+        assertThat(fetch(ofFollower).unknownTaggedFields()).containsExactly(offer);
+        assertThat(fetch(ofConsumer).unknownTaggedFields()).isEmpty();
     }
 
     private FetchRequestData asFollower(FetchPartition partition) {

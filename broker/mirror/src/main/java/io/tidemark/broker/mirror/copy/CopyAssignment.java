@@ -10,7 +10,6 @@ import org.apache.kafka.common.Uuid;
  * @param sourceTopicId zero if the source has no topic ids
  * @param followsDeletes whether its first records are deleted when the source deletes them
  * @param countsAsCompacted whether the metadata marks the topic as compacted, whatever its cleanup policy
- * @param mayMark whether the controllers set that mark on request
  */
 record CopyAssignment(TopicIdPartition id, int leaderEpoch, Uuid sourceTopicId, boolean followsDeletes,
-        boolean countsAsCompacted, boolean mayMark) {}
+        boolean countsAsCompacted) {}

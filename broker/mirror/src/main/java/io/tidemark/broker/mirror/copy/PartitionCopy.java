@@ -265,7 +265,7 @@ final class PartitionCopy {
             return false;
         }
         boolean hasGap = batches.hasGapsFrom(log.nextOffset());
-        if (hasGap && !isCompacted() && assignment.mayMark()) {
+        if (hasGap && !isCompacted()) {
             // The source may have compacted the topic only for a while, which a later leader must know.
             await(CopyAdjustment.newBuilder().setCompacted(true));
             return false;

@@ -3,7 +3,6 @@ package io.tidemark.broker.mirror.copy;
 import com.google.re2j.PatternSyntaxException;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.record.MirrorChanged;
@@ -78,7 +77,6 @@ final class ShardCopies {
     private Set<CopyAssignment> assignments(MirrorChanged mirror, ClusterImage image, Set<Integer> leaders) {
         Set<CopyAssignment> assigned = new LinkedHashSet<>();
         ClientPattern followsDeletes = ClientPattern.compile(mirror.getFollowDeletes());
-        boolean mayMark = KnownFeatures.isSupportedByVoters(image, KnownFeatures.MIRROR_REVISION, 1);
         for (MirroredTopicChanged state : image.mirrors().topicsOf(mirror.getName())) {
             TopicImage topic = image.topics().topic(UuidValues.toUuid(state.getTopicId()));
             if (topic == null || state.getPromoted())
@@ -92,8 +90,7 @@ final class ShardCopies {
                             UuidValues.toUuid(state.getSourceTopicId()),
                             matches(followsDeletes, topic.name())
                                     && !image.configs().isProtected(topic.name()),
-                            state.getTombstoneHorizonMs() > 0,
-                            mayMark));
+                            state.getTombstoneHorizonMs() > 0));
             }
         }
         return assigned;

@@ -2,11 +2,8 @@ package io.tidemark.broker.mirror.sync;
 
 import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.broker.mirror.sync.MirrorScope.Relation;
-import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.TopicImage;
-import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.mirror.SourceMetadata;
@@ -17,7 +14,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
@@ -131,8 +127,6 @@ final class SyncRound {
                     findings.block("topic", topic.name(), "So far %d of its %d partitions exist here."
                             .formatted(count, topic.partitions().size()));
                 compareReplicas(topic, image);
-                if (isForPromotion())
-                    checkVerifiable(topic.name(), image);
             }
         }
     }
@@ -149,27 +143,6 @@ final class SyncRound {
                     ("It has %d replicas at the source, and %d here. With enough brokers,"
                             + " 'tidemark reassign' adds more.")
                             .formatted(replicasAtSource(topic), replicas));
-    }
-
-    /** A leader of release 1.0.0 reports no gaps, and does not know the differences that its predecessor has found. */
-    private void checkVerifiable(String name, ClusterImage image) {
-        TopicImage copy = image.topics().topic(name);
-        if (copy == null || !isOrWasCompacted(copy, image))
-            return;
-        IntStream.range(0, copy.partitions().size())
-                .mapToObj(each -> image.brokers().broker(copy.partitions().get(each).leader()))
-                .filter(leader -> leader != null && !leader.supports(KnownFeatures.MIRROR_REVISION, 1))
-                .findFirst()
-                .ifPresent(leader -> findings.block("topic", name,
-                        "It may have deleted keys or aborted records, and its leader, broker %d, cannot verify that: upgrade all nodes."
-                                .formatted(leader.id())));
-    }
-
-    private boolean isOrWasCompacted(TopicImage copy, ClusterImage image) {
-        MirroredTopicChanged state = image.mirrors().topic(copy.id());
-        return (state != null && state.getTombstoneHorizonMs() > 0)
-                || here.images().settings().of(copy.name())
-                        .get(TopicKeys.CLEANUP_POLICY).contains(TopicConfig.CLEANUP_POLICY_COMPACT);
     }
 
     /** Takes the least, since a partition that is being reassigned has more. */

@@ -43,7 +43,7 @@ class CopySessionTest {
                 2);
         replica.lead(OWN_EPOCH, new Mirroring(true, 1, MirrorBounds.getDefaultInstance(), false));
         copy = new PartitionCopy(replica.scheduler.clock(),
-                new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false, isMarked, true),
+                new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false, isMarked),
                 Objects.requireNonNull(replica.partition.mirroring()));
         CopySession first = connect(3, Map.of());
         fetch(first, 0, 1);
@@ -92,7 +92,7 @@ class CopySessionTest {
     @Test
     void aTruncationIsOfferedOnlyAfterAFetchHasFoundTheSameTopic() {
         copy = replica.call(() -> new PartitionCopy(replica.scheduler.clock(),
-                new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false, false, true),
+                new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false, false),
                 Objects.requireNonNull(replica.partition.mirroring())));
         CopySession session = connect(4, Map.of(1, new EpochEndOffset(1, 1)));
         assertThat(progress().hasResumption()).isFalse();
@@ -122,7 +122,7 @@ class CopySessionTest {
     @Test
     void aGapInATopicThatIsNotKnownAsCompactedIsFirstNotedInTheMetadata() {
         copy = replica.call(() -> new PartitionCopy(replica.scheduler.clock(),
-                new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false, false, true),
+                new CopyAssignment(OneReplica.id(), OWN_EPOCH, Uuid.ONE_UUID, false, false),
                 Objects.requireNonNull(replica.partition.mirroring())));
         CopySession session = connect(4, Map.of(1, new EpochEndOffset(1, 2)));
 

@@ -339,19 +339,6 @@ class SyncRoundTest {
     }
 
     @Test
-    void aCopyThatIsOrWasCompactedBlocksWhileItsLeaderCannotVerifyIt() {
-        source.topic("own").cleanupPolicy = "compact";
-        assertThat(blocking()).isEmpty();
-        for (String topic : List.of("own", "shared"))
-            world.downgrade(world.topic(topic).partitions().get(0).leader());
-        for (String policy : List.of("compact", "delete")) {
-            source.topic("own").cleanupPolicy = policy;
-            assertThat(blocking()).singleElement().asString().startsWith("topic own")
-                    .contains("cannot verify");
-        }
-    }
-
-    @Test
     void aCheckReportsAReplicationFactorThatDoesNotFit() {
         source.create("new");
         MirrorChanged.Builder mirror = world.worker.mirror().toBuilder();

@@ -96,7 +96,7 @@ final class SyncWorld implements OwnCluster.OwnCoordinators {
             image = image
                     .replay(Events.record()
                             .setBrokerRegistered(Events.registration(id, 10 + id).clearFeatures()
-                                    .addAllFeatures(KnownFeatures.OF_BROKERS))
+                                    .addAllFeatures(KnownFeatures.ANNOUNCED))
                             .build())
                     .replay(Events.unfenced(id, 10 + id));
         MirrorChanged mirror = Events.mirror(MIRROR).setGroups(".*").setExcludedGroups("excluded").build();
@@ -158,14 +158,6 @@ final class SyncWorld implements OwnCluster.OwnCoordinators {
     void createHere(String topic) {
         Uuid id = new Uuid(2, random.nextLong());
         commit(List.of(Events.topic(id, topic), Events.created(Events.partition(id, 0, config.nodeId()))));
-    }
-
-    /** Registers a broker again, as release 1.0.0 does. */
-    void downgrade(int broker) {
-        long epoch = 100 + image.endOffset();
-        commit(List.of(Events.record().setBrokerRegistered(
-                Events.registration(broker, epoch).clearFeatures().addAllFeatures(KnownFeatures.ALL)).build(),
-                Events.unfenced(broker, epoch)));
     }
 
     TopicImage topic(String name) {

@@ -69,10 +69,6 @@ public final class RestError extends RuntimeException {
         return new RestError(IN_DOUBT, IN_DOUBT, message + " The outcome is unknown.");
     }
 
-    public static RestError earlierRelease(int broker) {
-        return unsupported("Broker " + broker + " runs an earlier release; upgrade it to use this route.");
-    }
-
     /** Translates a broker's error, with the broker's own message if it has sent one. */
     public static RestError of(Errors error, @Nullable String detail) {
         String message = (detail == null || detail.isEmpty() ? error.message() : detail) + " (" + error + ")";

@@ -113,8 +113,6 @@ final class LeaderSession {
             epoch = ShareRequestMetadata.nextEpoch(epoch);
             return gateway.links().send(open, led.leader(), VERSION, request, ShareFetchResponseData.class);
         }).thenApply(response -> {
-            if (response.errorCode() == Errors.INVALID_REQUEST.code())
-                throw RestError.earlierRelease(led.leader());
             RestError.check(response.errorCode(), response.errorMessage());
             return response;
         });

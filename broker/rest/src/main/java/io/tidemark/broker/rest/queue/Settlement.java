@@ -134,7 +134,7 @@ final class Settlement {
             throw RestError.forbidden(response.node().getMissingRight());
         SettlePart part = response.get(SettlePart.class);
         if (part.getSettleErrorsCount() != receipts.size())
-            throw RestError.earlierRelease(leader);
+            throw RestError.inDoubt("Broker " + leader + " has not answered for each receipt.");
         lockMs = part.getRenewedLockMs();
         receivers.onSettled(user, group, route.name());
         for (int i = 0; i < receipts.size(); i++) {

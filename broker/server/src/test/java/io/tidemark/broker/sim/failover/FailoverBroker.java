@@ -131,7 +131,7 @@ final class FailoverBroker {
                     MemoryBudget.unlimited());
             SimulatedShard shard = shards.getFirst();
             host.listen(SimulatedLink.PORT, shard, connection -> new SimulatedFetchHandler(connection, shard,
-                    sessions, ++fetchSessions, true, this::onFollowerRequest));
+                    sessions, ++fetchSessions, this::onFollowerRequest));
             clients.listenOn(host);
         }
 

@@ -44,19 +44,16 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
     private final Deque<SimulatedLink.Request> requests = new ArrayDeque<>();
     private final int sessionId;
     private final BiConsumer<SimulatedLink.Request, Runnable> admission;
-    private final boolean knowsPipelining;
     private boolean isClosed;
     private @Nullable FetchSession session;
     private int nextEpoch;
 
     /**
      * @param sessionId for the sessions on this connection; unique among connections
-     * @param knowsPipelining false for a leader of release 1.0.0, which skips the tagged field
      * @param admission runs the handling of each request, now or later, in their order
      */
     public SimulatedFetchHandler(SimulatedConnection connection, Shard shard, FetchSessionFactory factory,
-            int sessionId, boolean knowsPipelining, BiConsumer<SimulatedLink.Request, Runnable> admission) {
-        this.knowsPipelining = knowsPipelining;
+            int sessionId, BiConsumer<SimulatedLink.Request, Runnable> admission) {
         this.admission = admission;
         this.connection = connection;
         this.shard = shard;
@@ -114,11 +111,6 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
     }
 
     private void fetch(FetchRequestData request) {
-        if (!knowsPipelining) {
-            if (PipelineFields.inFlight(request) > 0)
-                throw new AssertionError("a pipelined fetch was sent to a leader that has not accepted any");
-            request.unknownTaggedFields().clear();
-        }
         if (new FetchMetadata(request.sessionId(), request.sessionEpoch()).isFull())
             begin();
         else if (session == null || request.sessionId() != sessionId || request.sessionEpoch() != nextEpoch) {
@@ -137,8 +129,7 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
                 .withInFlight(PipelineFields.inFlight(request)),
                 answers -> {
                     FetchResponseData response = response(answers);
-                    if (knowsPipelining)
-                        ShardHints.addTo(response, request, open);
+                    ShardHints.addTo(response, request, open);
                     respond(PipelineFields.answer(request, response, answers));
                 });
         if (requests.size() > 1)

@@ -46,11 +46,6 @@ final class LimitedBrokers implements Workload {
     }
 
     @Override
-    public boolean hasOneRelease() {
-        return true;
-    }
-
-    @Override
     public void onProcessCreated(ClusterBroker.Incarnation incarnation, Executor io) {
         ProducePath path = incarnation.producePath();
         paths.put(incarnation.broker().id, path);

@@ -18,7 +18,7 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
  * {@link SettleOperation} ends their delivery. After a take that has found nothing, a <em>watch</em> waits until there may
  * be more, and acquires nothing. So a receiver can wait for several leaders, and still get the records of only one.
  *
- * <p>Both have an acquire mode that Kafka lacks, which a broker of an earlier release refuses with INVALID_REQUEST.
+ * <p>Both have an acquire mode that Kafka lacks.
  */
 public final class DetachedFetch {
     private static final byte ACQUIRE_MODE = 100;

@@ -11,7 +11,7 @@ import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.AutomaticLetterTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.image.NodeRevision;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import java.util.HashMap;
@@ -60,7 +60,7 @@ final class DeadLetterTopics {
     }
 
     private Destination automatic(GivenUp records, ClusterImage image) {
-        if (hasAuthorizer() && !KnownFeatures.isSupportedByNodes(image, KnownFeatures.DEAD_LETTER_RIGHTS, 1))
+        if (hasAuthorizer() && image.smallestRevision() < NodeRevision.WITH_DEAD_LETTER_RIGHTS)
             return new Destination.Unusable(
                     "Nodes of an earlier release would show the letters to users who may not"
                             + " read their source. Upgrade all nodes, and unregister those that are gone.");

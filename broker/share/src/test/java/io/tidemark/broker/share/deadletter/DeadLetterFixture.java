@@ -173,7 +173,7 @@ final class DeadLetterFixture {
     static MetadataRecord upgraded(int brokerId, long epoch) {
         return Events.record()
                 .setBrokerRegistered(
-                        Events.registration(brokerId, epoch).addAllFeatures(KnownFeatures.OF_BROKERS))
+                        Events.registration(brokerId, epoch).addAllFeatures(KnownFeatures.ANNOUNCED))
                 .build();
     }
 

@@ -54,6 +54,10 @@ public final class BackupCoordinator {
      * {@link #poll}: the broker cancels a job that nobody polls.
      */
     public BackupResponse start(BackupRequest.Builder request) throws CommandException {
+        // Such a broker would ignore the choice of topics, and restore the whole cluster.
+        if (request.hasRestore() && !status().hasRestores())
+            throw new CommandException("Broker " + coordinator.id()
+                    + " runs a release older than 1.2.0: upgrade it, or use the commands of its release");
         return ask(request.setJobId(SystemRandomness.INSTANCE.nextLong()).build());
     }
 
@@ -93,7 +97,7 @@ public final class BackupCoordinator {
         BackupPart part = result.part(BackupPart.class);
         if (!part.hasBackup())
             throw new CommandException("Broker " + coordinator.id()
-                    + " has no backups: it is Apache Kafka, or an earlier release");
+                    + " has no backups: it is Apache Kafka");
         return part.getBackup();
     }
 

@@ -35,7 +35,7 @@ public record BrokerPlacements(List<StatusParts> statuses) {
                 .map(each -> ((Answered) each).parts()).toList());
     }
 
-    /** Whether all brokers that responded are of a release with cordons. */
+    /** Whether all brokers that responded have reported placements. Apache Kafka's do not respond. */
     public boolean isSupported() {
         return !statuses.isEmpty() && statuses.stream().allMatch(each -> !all(each).isEmpty());
     }

@@ -37,7 +37,7 @@ public final class DeletedTopicsClient {
         this.listed = listed;
     }
 
-    /** Reads the deleted topics. Apache Kafka and earlier releases have none. */
+    /** Reads the deleted topics. Apache Kafka has none. */
     public static DeletedTopicsClient open(ClusterClient cluster) throws CommandException {
         return open(cluster, Set.of());
     }

@@ -49,7 +49,7 @@ public final class DeletionForecast {
     private final List<DeletedTopicsResponse> answers = new ArrayList<>();
     private final Map<Uuid, List<TopicOutlook>> outlooks = new HashMap<>();
 
-    /** The brokers that are silent, or of a release that makes no forecast. */
+    /** The brokers that have made no forecast. */
     private final SortedSet<Integer> unknownBrokers = new TreeSet<>();
 
     DeletionForecast(Map<Uuid, String> topics, Map<Node, NodeStatusResult> results) {

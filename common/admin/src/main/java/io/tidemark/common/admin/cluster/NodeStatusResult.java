@@ -35,7 +35,7 @@ public sealed interface NodeStatusResult {
         }
     }
 
-    /** The node serves Kafka's requests but not this one: it is Apache Kafka, or an older Tidemark. */
+    /** The node serves Kafka's requests but not this one: it is Apache Kafka. */
     record NotSupported() implements NodeStatusResult {}
 
     /**

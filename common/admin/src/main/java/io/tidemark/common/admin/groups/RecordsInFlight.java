@@ -59,8 +59,7 @@ public record RecordsInFlight(Map<TopicPartition, SharePartitionStatus> partitio
     }
 
     private static String notSupported() {
-        return "In-flight records are not shown: the nodes do not report them, since they are Apache "
-                + "Kafka or an older Tidemark";
+        return "In-flight records are not shown: the nodes do not report them, since they are Apache Kafka";
     }
 
     /** Adds the partitions of a node; returns what is missing, or null. */

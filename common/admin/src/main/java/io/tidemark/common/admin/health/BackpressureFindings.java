@@ -36,7 +36,7 @@ final class BackpressureFindings {
                             .allMatch(each -> each == observed.leader() || brokers.isDown(each));
         }
 
-        /** An older node names no cause. */
+        /** The cause is unspecified if no write has waited recently. */
         boolean awaitsCatchUp() {
             return (status.getCause() == Cause.CATCH_UP || status.getCause() == Cause.CAUSE_UNSPECIFIED)
                     && status.hasSlowFollower() && !observed.isr().contains(status.getSlowFollower());

@@ -44,7 +44,7 @@ public record NodeSafety(ObservedCluster cluster, long committedOffset, Set<Inte
     public List<String> againstRemoving(Collection<Integer> ids) {
         return ifCurrent(quorum -> cluster.placements().isSupported()
                 ? ids.stream().flatMap(id -> ofRemoval(quorum, id).stream())
-                : Stream.of("Not all brokers are of a release with cordons; upgrade them first"));
+                : Stream.of("Not all brokers report their cordons; try again"));
     }
 
     private List<String> ifCurrent(Function<Led, Stream<String>> reasons) {
@@ -90,11 +90,8 @@ public record NodeSafety(ObservedCluster cluster, long committedOffset, Set<Inte
                 : Optional.of("The controllers have too few voters to survive a stop" + ACCEPT);
     }
 
-    /** A release without placements shows the number of a broker's replicas only in its log directories. */
     private Optional<String> ofUnseenReplicas(int id, int seen) {
-        Optional<Integer> all = cluster.placements().find(id).map(BrokerPlacement::getReplicas)
-                .or(() -> broker(id).flatMap(node -> node.directories().stream()
-                        .map(each -> each.replicas().size()).reduce(Integer::sum)));
+        Optional<Integer> all = cluster.placements().find(id).map(BrokerPlacement::getReplicas);
         if (all.isEmpty())
             return broker(id).map(_ -> "Broker " + id + " does not list its replicas");
         return all.filter(count -> count > seen)

@@ -2,7 +2,6 @@ package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.status.BackupPart;
-import io.tidemark.common.status.BackupResponse;
 import io.tidemark.common.status.BackupStatus;
 import io.tidemark.common.status.UnfinishedRestores;
 import java.util.ArrayList;
@@ -15,28 +14,22 @@ final class RestoreFindings {
 
     /** Only the broker that runs a restore knows of it, so its report counts. */
     static List<HealthFinding> of(ObservedCluster cluster) {
-        List<BackupStatus> reports = cluster.nodes().stream().filter(node -> !node.isFenced())
-                .map(node -> node.part(BackupPart.class).getBackup()).filter(BackupResponse::hasStatus)
-                .map(BackupResponse::getStatus).toList();
-        boolean isKnown = reports.stream().allMatch(BackupStatus::hasRestores);
-        return reports.stream()
-                .max(Comparator.comparingInt((BackupStatus each) -> each.getRestores().getRunningTotal())
-                        .thenComparing(BackupStatus::hasRestores))
-                .map(each -> of(each, isKnown)).orElse(List.of());
+        return cluster.nodes().stream().filter(node -> !node.isFenced())
+                .map(node -> node.part(BackupPart.class).getBackup().getStatus())
+                .filter(BackupStatus::hasRestores)
+                .max(Comparator.comparingInt(status -> status.getRestores().getRunningTotal()))
+                .map(RestoreFindings::of).orElse(List.of());
     }
 
-    /** @param isKnown false if a broker of an earlier release may be running a restore */
-    private static List<HealthFinding> of(BackupStatus status, boolean isKnown) {
+    private static List<HealthFinding> of(BackupStatus status) {
         UnfinishedRestores restores = status.getRestores();
         List<HealthFinding> findings = new ArrayList<>();
         int stopped = status.getRestoringTopicCount() - restores.getRunningTotal();
         if (stopped > 0)
-            findings.add(new HealthFinding("restoreUnfinished", isKnown ? Severity.DEGRADED : Severity.NOTICE,
-                    Subject.CLUSTER, null,
+            findings.add(new HealthFinding("restoreUnfinished", Severity.DEGRADED, Subject.CLUSTER, null,
                     "An unfinished restore leaves " + names(stopped, restores.getOthersList())
                             + " read-only.",
-                    isKnown ? "The restore has failed or was interrupted, and is no longer running."
-                            : "Brokers of an earlier release do not report whether it is still running.",
+                    "The restore has failed or was interrupted, and is no longer running.",
                     "Repeat its 'tidemark backup restore' command" + withPoint(restores.getOthersList())
                             + ", and add --skip-damaged if objects are lost. "
                             + "To give it up, or to restore another point instead, delete "

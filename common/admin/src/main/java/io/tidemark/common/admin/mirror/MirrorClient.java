@@ -217,7 +217,7 @@ public record MirrorClient(MirrorTransport transport) {
             throw unanswered(broker, silence);
         if (result == null || !result.part(MirrorPart.class).hasMirror())
             throw new CommandException(
-                    "The broker at %s:%d does not support mirrors: it is not Tidemark, or an older release"
+                    "The broker at %s:%d does not support mirrors: it is not Tidemark"
                             .formatted(broker.host(), broker.port()));
         MirrorResponse response = result.part(MirrorPart.class).getMirror();
         if (response.getErrorCode() != Errors.NONE.code())

@@ -59,7 +59,7 @@ final class KeySearch {
         } catch (CommandException e) {
             doubt = switch (e.getCause()) {
                 case UnsupportedVersionException _ ->
-                    new Doubt("a broker cannot search, since it is not Tidemark, or an earlier release",
+                    new Doubt("a broker cannot search, since it is not Tidemark",
                             false);
                 case null, default -> new Doubt(String.valueOf(e.getMessage()).replaceFirst("\\.$", ""),
                         !(e.getCause() instanceof AuthorizationException));

@@ -8,7 +8,6 @@ import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
 import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.status.NodeStatusRequest;
-import io.tidemark.common.status.ScanFilter;
 import io.tidemark.common.status.ScanGap;
 import io.tidemark.common.status.ScanRange;
 import io.tidemark.common.status.ScanRequest;
@@ -131,22 +130,12 @@ public final class TopicSearch {
             case NotAnswered silence -> ScanResponse.newBuilder()
                     .setDelay("broker " + leader.id() + " leads it, but " + silence.detail()).build();
             default -> throw new CommandException("Broker " + leader.id()
-                    + " cannot search: it is not Tidemark, or an earlier release; use 'tidemark consume'",
+                    + " cannot search: it is not Tidemark; use 'tidemark consume'",
                     new UnsupportedVersionException("no scan in NodeStatus"));
         };
-        requireSameRules(request.getFilter(), response, leader.id());
         response.getRangesList().forEach(each -> partition(each.getPartition()).onScanned(each));
         if (response.getRangesCount() == 0)
             asked.forEach(each -> partition(each.getPartition()).onObstacle(response.getDelay()));
-    }
-
-    /** A broker of an earlier release drops the fields that it does not know, and reports its ranges as covered. */
-    static void requireSameRules(ScanFilter filter, ScanResponse response, int brokerId)
-            throws CommandException {
-        if (filter.getIgnoreCase() && response.getRangesCount() > 0 && !response.getIgnoresCase())
-            throw new CommandException(
-                    "Broker " + brokerId + " cannot ignore case, since it runs an earlier release;"
-                            + " search with the exact case until it is upgraded");
     }
 
     private void note(int partition, ScanGap gap) {

@@ -217,7 +217,7 @@ public final class ScheduleClient {
                     left.forEach(each -> overview.unanswered().put(each,
                             "broker " + leader.id() + " has not answered: "
                                     + (result instanceof NotAnswered silence ? silence.detail()
-                                            : "it is overloaded, an earlier release, or not Tidemark")));
+                                            : "it is overloaded, or not Tidemark")));
                     left.clear();
                 }
             });

@@ -41,13 +41,4 @@ class RestoreFindingsTest {
         assertThat(findings()).map(HealthFinding::code).containsExactly("restoreRunning");
         assertThat(HealthFinding.isWell(findings())).isTrue();
     }
-
-    @Test
-    void anOlderBrokerMayStillBeRunningIt() {
-        backupOf(1);
-        backupOf(2).getRestoresBuilder().addOthers(ORDERS);
-
-        assertThat(findings().getFirst().text()).contains("orders", "earlier release");
-        assertThat(HealthFinding.isWell(findings())).isTrue();
-    }
 }

@@ -75,10 +75,7 @@ public enum DynamicConfigKeys {
         };
     }
 
-    /**
-     * Removes duplicates from a valid list. Nodes of an earlier version cannot parse a list with duplicates, and would
-     * use the default instead.
-     */
+    /** Returns a valid list as it takes effect, without duplicates, so that it is stored and described in that form. */
     public static String withoutDuplicates(ConfigKey<?> key, String text) {
         if (key.type().kafkaType() != KafkaType.LIST)
             return text;

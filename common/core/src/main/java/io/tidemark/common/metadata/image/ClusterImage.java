@@ -4,7 +4,9 @@ import io.tidemark.common.metadata.record.BackupChanged;
 import io.tidemark.common.metadata.record.ClusterFormed;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.record.MetadataRecord;
+import io.tidemark.common.metadata.record.VoterAdded;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The state of the cluster at one offset of the metadata log. Immutable: a replay creates a new image, which shares
@@ -54,6 +56,13 @@ public record ClusterImage(long endOffset, ClusterFormed formed, BackupChanged b
     /** The epoch of the last barrier; 0 before the first. */
     public int epoch() {
         return quorum.epoch();
+    }
+
+    /** The smallest {@link NodeRevision} of the voters and brokers. A fenced broker counts, since it may return. */
+    public int smallestRevision() {
+        return Stream.concat(quorum.voters().values().stream().map(VoterAdded::getFeaturesList),
+                brokers.all().stream().map(BrokerImage::features))
+                .mapToInt(NodeRevision::of).min().orElse(NodeRevision.CURRENT);
     }
 
     /**

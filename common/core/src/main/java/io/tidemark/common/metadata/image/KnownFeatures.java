@@ -14,7 +14,7 @@ public final class KnownFeatures {
     /** The level of {@link #METADATA_VERSION} from which there are delegation tokens. */
     public static final int WITH_DELEGATION_TOKENS = 2;
 
-    /** The level of {@link #METADATA_VERSION} from which topics may validate schemas; older brokers ignore those configs. */
+    /** The level of {@link #METADATA_VERSION} from which topics may validate schemas. */
     public static final int WITH_SCHEMA_VALIDATION = 3;
 
     /** The level of {@link #METADATA_VERSION} from which there are mirrors. */
@@ -53,57 +53,9 @@ public final class KnownFeatures {
             feature(TRANSACTION_VERSION, 0, 2), feature(GROUP_VERSION, 0, 1), feature(STREAMS_VERSION, 0, 1),
             feature(SHARE_VERSION, 0, 2));
 
-    /**
-     * Says that a controller supports {@link ReplicaDirectories#DAMAGED}. An older one takes that for a log directory
-     * that has failed, and would remove the replica from the ISR. The cluster has no level of this feature: it is in
-     * use as soon as all voters have it.
-     */
-    public static final String DAMAGED_REPLICAS = "damaged.replicas";
-
-    /** Says that a controller supports {@link ReplicaDirectories#FULL}; otherwise as {@link #DAMAGED_REPLICAS}. */
-    public static final String FULL_REPLICAS = "full.replicas";
-
-    /**
-     * Says that a node supports the excluded groups of mirrors, and the adjustment that marks a copy as compacted;
-     * otherwise as {@link #DAMAGED_REPLICAS}.
-     */
-    public static final String MIRROR_REVISION = "mirror.revision";
-
-    /**
-     * Says that a node supports {@code min.acks} and {@code leader.failover.delay.ms}; otherwise as
-     * {@link #DAMAGED_REPLICAS}.
-     */
-    public static final String WRITE_SETTINGS = "write.settings";
-
-    /** Says that a node supports {@code share.ordering}; otherwise as {@link #DAMAGED_REPLICAS}. */
-    public static final String SHARE_ORDERING = "share.ordering";
-
-    /**
-     * Says that a node restricts automatic dead-letter topics to those with rights on their sources; otherwise as
-     * {@link #DAMAGED_REPLICAS}.
-     */
-    public static final String DEAD_LETTER_RIGHTS = "dead.letter.rights";
-
-    /** Says that a node supports {@code scheduler.enable}; otherwise as {@link #DAMAGED_REPLICAS}. */
-    public static final String SCHEDULER = "scheduler";
-
-    /** The features with which a broker registers. */
-    public static final List<SupportedFeature> OF_BROKERS = Stream
-            .concat(ALL.stream(),
-                    Stream.of(feature(MIRROR_REVISION, 1, 1), feature(WRITE_SETTINGS, 1, 1),
-                            feature(DEAD_LETTER_RIGHTS, 1, 1),
-                            feature(SHARE_ORDERING, 1, 1), feature(SCHEDULER, 1, 1)))
-            .toList();
-
-    /** The features that a controller announces to the other voters. */
-    public static final List<SupportedFeature> OF_CONTROLLERS = Stream
-            .concat(OF_BROKERS.stream(),
-                    Stream.of(feature(DAMAGED_REPLICAS, 1, 1), feature(FULL_REPLICAS, 1, 1)))
-            .toList();
-
-    /** The most that a controller supports whose hello names no features. */
-    public static final List<SupportedFeature> OF_EARLIER_CONTROLLERS = List
-            .of(feature(METADATA_VERSION, 1, 2));
+    /** The features that a node announces to others: {@link #ALL}, and its {@link NodeRevision}. */
+    public static final List<SupportedFeature> ANNOUNCED = Stream
+            .concat(ALL.stream(), NodeRevision.announcement()).toList();
 
     /** Whether groups may use the newer protocol of consumers (KIP-848). */
     public static boolean hasConsumerGroups(ClusterImage image) {
@@ -118,18 +70,6 @@ public final class KnownFeatures {
     /** Whether there are share groups (KIP-932). */
     public static boolean hasShareGroups(ClusterImage image) {
         return image.features().level(SHARE_VERSION) > 0;
-    }
-
-    /** Whether all voters in the image support a level of a feature. */
-    public static boolean isSupportedByVoters(ClusterImage image, String name, int level) {
-        return image.quorum().voters().values().stream()
-                .allMatch(voter -> isAmong(voter.getFeaturesList(), name, level));
-    }
-
-    /** Whether all voters and all registered brokers support a level of a feature. */
-    public static boolean isSupportedByNodes(ClusterImage image, String name, int level) {
-        return isSupportedByVoters(image, name, level) && image.brokers().all().stream()
-                .allMatch(broker -> isAmong(broker.registration().getFeaturesList(), name, level));
     }
 
     /** Returns why a controller with these features must not use an image, as a sentence; empty if it may. */
@@ -149,7 +89,7 @@ public final class KnownFeatures {
                 && level <= each.getMaxLevel());
     }
 
-    private static SupportedFeature feature(String name, int minLevel, int maxLevel) {
+    static SupportedFeature feature(String name, int minLevel, int maxLevel) {
         return SupportedFeature.newBuilder().setName(name).setMinLevel(minLevel).setMaxLevel(maxLevel)
                 .build();
     }

@@ -104,9 +104,6 @@ final class ConfigAlteration {
             }
         }
         return refuseTogether(target, result, event)
-                .or(() -> WriteSettings.refuse(image,
-                        event.getEntriesList().stream().filter(ConfigEntry::hasValue)
-                                .map(ConfigEntry::getKey)))
                 .or(() -> context.policies().refuse(() -> question(request, operations, now, result)))
                 .or(() -> commit(resource, event));
     }

@@ -12,14 +12,10 @@ import io.tidemark.common.config.SchemaRules;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.id.RegistryTopic;
-import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.image.KnownFeatures;
-import io.tidemark.controller.decision.Refusal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.internals.Topic;
-import org.apache.kafka.common.protocol.Errors;
 
 /** Validates the configs of topics with {@code scheduler.enable}. */
 public final class SchedulerRules {
@@ -65,15 +61,5 @@ public final class SchedulerRules {
         return Optional.of(after.get(SCHEDULER_ENABLE)
                 ? "scheduler.enable can only be set for a new topic: the records of this one were not checked."
                 : "scheduler.enable cannot be removed: set scheduler.pause to true, or delete the topic.");
-    }
-
-    /** An older broker would accept any record, and deliver none. */
-    static Optional<Refusal> refuseWithOlderNodes(ClusterImage image, TopicConfig topic) {
-        if (!topic.get(SCHEDULER_ENABLE)
-                || KnownFeatures.isSupportedByNodes(image, KnownFeatures.SCHEDULER, 1))
-            return Optional.empty();
-        return Optional
-                .of(new Refusal(Errors.INVALID_CONFIG, "scheduler.enable cannot be set while nodes of release"
-                        + " 1.1.0 or earlier would ignore it: upgrade all nodes, and unregister those that are gone."));
     }
 }

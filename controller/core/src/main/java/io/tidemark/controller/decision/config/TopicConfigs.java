@@ -53,8 +53,7 @@ public final class TopicConfigs {
                     defaults) instanceof AlteredKey.Refused(Refusal refusal))
                 return Optional.of(refusal);
         }
-        return refuseTogether(topic, own).or(() -> WriteSettings.refuse(image, own.keySet().stream()))
-                .or(() -> SchedulerRules.refuseWithOlderNodes(image, with(own)));
+        return refuseTogether(topic, own);
     }
 
     /** Returns why these values contradict each other; empty if they do not. */

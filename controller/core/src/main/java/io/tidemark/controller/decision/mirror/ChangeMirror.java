@@ -114,9 +114,7 @@ public final class ChangeMirror {
     }
 
     private Optional<Refusal> define(MirrorChanged mirror) {
-        return MirrorRules.refuse(mirror, image.clusterId())
-                .or(() -> MirrorRules.refuseForOlderNodes(mirror, image))
-                .or(() -> batch.define(mirror));
+        return MirrorRules.refuse(mirror, image.clusterId()).or(() -> batch.define(mirror));
     }
 
     private Optional<Refusal> promote(MirrorChanged mirror, MirrorPromotion promotion) {

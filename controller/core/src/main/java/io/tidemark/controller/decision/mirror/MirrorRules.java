@@ -77,17 +77,6 @@ public final class MirrorRules {
                 .or(() -> refusePattern("topics that follow deletions", mirror.getFollowDeletes()));
     }
 
-    /** An older broker would ignore the excluded groups, and an older controller refuse to alter the mirror. */
-    static Optional<Refusal> refuseForOlderNodes(MirrorChanged mirror, ClusterImage image) {
-        MirrorChanged stored = image.mirrors().mirror(mirror.getName());
-        return mirror.getExcludedGroups().isEmpty()
-                || (stored != null && stored.getExcludedGroups().equals(mirror.getExcludedGroups()))
-                || KnownFeatures.isSupportedByNodes(image, KnownFeatures.MIRROR_REVISION, 1)
-                        ? Optional.empty()
-                        : Optional.of(new Refusal(Errors.UNSUPPORTED_VERSION,
-                                "Some nodes do not support --exclude-groups: upgrade all nodes, or use --groups."));
-    }
-
     /** Applies the limits of a definition to that of a check, which has no cluster id yet and may have no name. */
     public static Optional<Refusal> refuseCheck(MirrorChanged mirror) {
         return refuse(mirror.toBuilder().setSourceClusterId("unknown").build(), "")

@@ -36,7 +36,7 @@ record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, Re
         if (replicas.size() == 1)
             return last;
         if (own == null)
-            return mayWait && mayReport(last) && reports.await(election) ? NO_LEADER : last;
+            return mayWait && isRegistered(last) && reports.await(election) ? NO_LEADER : last;
         int longest = longest(was, replicas, last, own);
         LogEnd best = Objects.requireNonNull(endOf(longest));
         boolean mayImprove = replicas.stream().anyMatch(id -> mayBeLonger(was, id, own, best));
@@ -93,7 +93,7 @@ record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, Re
         if (was.isLost(id))
             return false;
         LogEnd end = endOf(id);
-        return end == null ? mayReport(id) : continues(end, own) && BY_LENGTH.compare(end, best) > 0;
+        return end == null ? isRegistered(id) : continues(end, own) && BY_LENGTH.compare(end, best) > 0;
     }
 
     /** Returns whether a log has all records of another, and more: equal epochs and offsets imply equal records. */
@@ -116,8 +116,7 @@ record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, Re
         return broker == null ? null : reports.of(election, broker);
     }
 
-    private boolean mayReport(int id) {
-        BrokerImage broker = image.brokers().broker(id);
-        return broker != null && reports.mayReport(broker);
+    private boolean isRegistered(int id) {
+        return image.brokers().broker(id) != null;
     }
 }

@@ -16,7 +16,7 @@ public final class ExampleKeys implements FeatureKeys {
         OF_GROUP.inheriting("example.interval.ms", ofNode("interval.ms", 5_000)).below(timeout)
                 .doc("An interval.");
         OF_GROUP.text("example.reset", "latest").oneOf("latest", "earliest").doc("A choice.");
-        OF_GROUP.text("share.ordering", "none").doc("A key that earlier releases would ignore.");
+        OF_GROUP.text("share.ordering", "none").doc("A key of a feature.");
     }
 
     private static ConfigKey<Integer> ofNode(String suffix, int defaultMs) {

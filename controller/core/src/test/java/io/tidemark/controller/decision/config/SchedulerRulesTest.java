@@ -30,9 +30,7 @@ class SchedulerRulesTest {
             .replay(Events.featureLevel("metadata.version", KnownFeatures.WITH_BACKUPS));
 
     @Test
-    void topicIsRefusedUntilAllNodesAreUpgraded() {
-        assertThat(create(VALID)).contains("upgrade all nodes");
-        upgrade();
+    void compactedTopicMayHaveSchedules() {
         assertThat(create(VALID)).isNull();
     }
 
@@ -46,13 +44,11 @@ class SchedulerRulesTest {
             scheduler.pause=true                                                               | no effect
             """)
     void configsThatWouldBreakAPromiseAreRefused(String configs, String cause) {
-        upgrade();
         assertThat(create(configs)).contains(cause);
     }
 
     @Test
     void topicNeitherGainsNorLosesTheSchedulerButCanBePaused() {
-        upgrade();
         create(VALID);
 
         assertThat(alter("orders", VALID)).get().asString().contains("new topic");
@@ -64,22 +60,12 @@ class SchedulerRulesTest {
 
     @Test
     void topicGetsNoFurtherPartitions() {
-        upgrade();
         create(VALID);
         CreatePartitionsRequestData request = new CreatePartitionsRequestData();
         request.topics().add(new CreatePartitionsTopic().setName("timers").setCount(2).setAssignments(null));
 
         assertThat(new CreatePartitions().decide(image, request, ClusterImages.context()).response().results()
                 .getFirst().errorMessage()).contains("cancellations");
-    }
-
-    private void upgrade() {
-        image = image.replay(Events.fenced(0, image.brokers().lastEpoch()));
-        long epoch = image.brokers().lastEpoch() + 1;
-        image = image.replay(Events.record()
-                .setBrokerRegistered(Events.registration(0, epoch).addAllFeatures(KnownFeatures.OF_BROKERS))
-                .build())
-                .replay(Events.unfenced(0, epoch));
     }
 
     private static List<String[]> pairs(String configs) {

@@ -8,7 +8,6 @@ import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ConfigResource;
 import io.tidemark.common.metadata.image.Events;
-import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionChangeBuilder;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -231,15 +230,9 @@ class ChangeMirrorTest {
     }
 
     @Test
-    void groupsAreExcludedOnlyOnceAllNodesSupportIt() {
+    void groupsAreExcludedByAValidPattern() {
         MirrorChange.Builder change = alter(MirrorChanged.EXCLUDED_GROUPS_FIELD_NUMBER,
                 MirrorChanged.newBuilder().setExcludedGroups("app"));
-        for (int id = 0; id < 3; id++) {
-            refuse(change, "upgrade all nodes");
-            image = image.replay(Events.record().setBrokerRegistered(
-                    Events.registration(id, 20 + id).clearFeatures().addAllFeatures(KnownFeatures.OF_BROKERS))
-                    .build());
-        }
         accept(change);
         refuse(alter(MirrorChanged.EXCLUDED_GROUPS_FIELD_NUMBER,
                 MirrorChanged.newBuilder().setExcludedGroups("(")), "regular expression");

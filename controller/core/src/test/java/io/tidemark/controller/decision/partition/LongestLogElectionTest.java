@@ -102,24 +102,6 @@ class LongestLogElectionTest {
     }
 
     @Test
-    void brokersOfAnEarlierReleaseAreNotAwaited() {
-        shard.run(() -> reports.onHeartbeat(cluster.broker(3), null));
-        report(1, log(0, 10));
-        report(2, log(0, 20));
-
-        assertThat(leader()).isEqualTo(2);
-    }
-
-    @Test
-    void aLastLeaderOfAnEarlierReleaseLeads() {
-        report(2, log(0, 20));
-        shard.run(() -> reports.onHeartbeat(cluster.broker(1), null));
-        passMs(1_000);
-
-        assertThat(leader()).isOne();
-    }
-
-    @Test
     void aReplicaThatHasLostItsLogIsNotAwaited() {
         cluster.directory("t", 0, 3, ReplicaDirectories.LOST);
         report(1, log(0, 10));

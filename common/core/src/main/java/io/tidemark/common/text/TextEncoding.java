@@ -85,7 +85,7 @@ public final class TextEncoding {
             return text;
         return new FilterInputStream(ReaderInputStream.builder()
                 .setReader(new InputStreamReader(text, charset)).setCharset(StandardCharsets.UTF_8).get()) {
-            /** The converter would wait until it has filled the array. */
+            // The converter would wait until it has filled the array.
             @Override
             public int read(byte[] into, int from, int length) throws IOException {
                 return in.read(into, from, Math.min(length, Math.max(1, in.available())));

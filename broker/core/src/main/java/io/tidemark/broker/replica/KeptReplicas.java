@@ -160,7 +160,7 @@ final class KeptReplicas {
         if (!changed.isEmpty() && !running.ids().isEmpty())
             shards.forEach(
                     each -> each.shard()
-                            .execute(() -> each.lifecycle().closeAll(id -> changed.contains(id.topicId()))));
+                            .execute(() -> each.closeAll(id -> changed.contains(id.topicId()))));
     }
 
     private static boolean hasChanged(Uuid id, DeletionsImage before, DeletionsImage after) {
@@ -213,7 +213,7 @@ final class KeptReplicas {
 
     private static void close(ShardReplicas on, Predicate<TopicIdPartition> which, long pauseMs,
             Countdown open) {
-        if (on.lifecycle().closeAll(which))
+        if (on.closeAll(which))
             open.countDown();
         else
             on.shard().schedule(pauseMs, () -> close(on, which, Math.min(2 * pauseMs, MAX_PAUSE_MS), open));

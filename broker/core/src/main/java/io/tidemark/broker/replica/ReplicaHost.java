@@ -42,6 +42,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +91,6 @@ public final class ReplicaHost {
     private final @Nullable CleanerConfig cleanings;
     private final BackgroundCopyThrottle scrubs;
     private final List<ShardReplicas> shards = new ArrayList<>();
-    private final PlacementUpdates placements;
     private final PreferredDirectories preferred;
     private final ReplicationThrottles throttles;
     private final SlowBrokers slowBrokers;
@@ -117,7 +117,6 @@ public final class ReplicaHost {
         throttles = limits.newReplicationThrottles();
         for (int i = 0; i < dependencies.shards().size(); i++)
             shards.add(onShard(i));
-        placements = new PlacementUpdates(brokerId, dependencies.placement(), shards);
     }
 
     private ShardReplicas onShard(int index) {
@@ -219,7 +218,7 @@ public final class ReplicaHost {
 
     /** Applies a metadata delta. */
     public void onDelta(ClusterDelta delta) {
-        placements.onDelta(delta);
+        updatePlacement(delta);
         dependencies.cache().set(delta.after());
         if (isAssigned && isImageCurrent())
             onChanges(delta);
@@ -356,7 +355,7 @@ public final class ReplicaHost {
 
     private void unassign(TopicIdPartition gone) {
         ShardReplicas on = of(gone.topicPartition());
-        on.assignments().addRemoval(gone, () -> on.lifecycle().unassign(gone));
+        on.assignments().addRemoval(gone, () -> on.unassign(gone));
     }
 
     /** Logs a warning for each log that belongs to no partition of this broker. They are not deleted. */
@@ -374,6 +373,40 @@ public final class ReplicaHost {
                     "{} logs belong to no partition assigned to this broker; they are kept, and renamed to"
                             + " *-stray if a new topic needs the name",
                     strays);
+    }
+
+    // ---- placement on the shards
+
+    /** Called before the new image is published, so that a request which finds a replica there finds its shard too. */
+    private void updatePlacement(ClusterDelta delta) {
+        if (shards.size() == 1)
+            return;
+        // Removals come first, since a new topic may take the name of a deleted one.
+        delta.topics().values().forEach(this::removeLostPlacements);
+        delta.topics().values().forEach(this::addGainedPlacements);
+    }
+
+    private void removeLostPlacements(TopicDelta topic) {
+        TopicImage before = topic.before();
+        if (before == null)
+            return;
+        IntStream changed = topic.isDeleted() ? IntStream.range(0, before.partitions().size())
+                : topic.changedPartitions();
+        changed.filter(number -> isOurs(topic.before(number)) && !isOurs(topic.after(number)))
+                .forEach(number -> removePlacement(new TopicPartition(topic.name(), number)));
+    }
+
+    private void removePlacement(TopicPartition partition) {
+        ShardReplicas owner = of(partition);
+        Runnable free = dependencies.placement().remove(partition);
+        owner.shard().execute(() -> owner.whenReleased(partition, free));
+    }
+
+    private void addGainedPlacements(TopicDelta topic) {
+        TopicImage after = topic.after();
+        if (after != null && topic.changedPartitions()
+                .anyMatch(number -> isOurs(topic.after(number)) && !isOurs(topic.before(number))))
+            dependencies.placement().add(after);
     }
 
     // ---- periodic tasks
@@ -408,7 +441,7 @@ public final class ReplicaHost {
         if (kept != null)
             kept.stop(running::countDown);
         for (ShardReplicas each : shards)
-            each.shard().execute(() -> each.lifecycle().stop(running::countDown));
+            each.shard().execute(() -> each.stop(running::countDown));
     }
 
     private void checkpoint() {

@@ -12,9 +12,9 @@ import java.util.Set;
  * The partitions of one topic that are throttled on one broker (KIP-73). They are configured as a list of
  * {@code PARTITION:BROKER}, or {@code *} for all. Immutable.
  */
-final class TopicThrottle {
+record TopicThrottle(Listed leaders, Listed followers) {
     /** Either all partitions or a set of them. */
-    private record Listed(boolean all, Set<Integer> partitions) {
+    record Listed(boolean all, Set<Integer> partitions) {
         private static final Listed NONE = new Listed(false, Set.of());
 
         static Listed of(TopicConfig topic, ConfigKey<List<String>> key, int brokerId) {
@@ -33,14 +33,6 @@ final class TopicThrottle {
         boolean contains(int partition) {
             return all || partitions.contains(partition);
         }
-    }
-
-    private final Listed leaders;
-    private final Listed followers;
-
-    private TopicThrottle(Listed leaders, Listed followers) {
-        this.leaders = leaders;
-        this.followers = followers;
     }
 
     static TopicThrottle of(TopicConfig topic, int brokerId) {

@@ -2,7 +2,7 @@
  * The replicas that this broker holds: their assignment to shards, and the application of metadata changes to them.
  *
  * <pre>
- *   ClusterDelta -> {@link io.tidemark.broker.replica.ReplicaHost} --task per partition--> {@link io.tidemark.broker.replica.ReplicaLifecycle} -> Partition.assign
+ *   ClusterDelta -> {@link io.tidemark.broker.replica.ReplicaHost} --task per partition--> {@link io.tidemark.broker.replica.ShardReplicas} -> Partition.assign
  *                                             opening and deleting run on I/O threads
  *   Partition -> ISR proposal -> {@link io.tidemark.broker.replica.AlterPartitionSender} --AlterPartition--> the active controller
  * </pre>

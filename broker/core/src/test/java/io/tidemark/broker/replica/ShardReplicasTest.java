@@ -94,7 +94,7 @@ class ShardReplicasTest {
     private void assign(TopicIdPartition partition) {
         PartitionRegistration registration = new PartitionRegistration(SELF, 1, 1, BrokerIds.of(SELF),
                 BrokerIds.of(SELF), null);
-        shard.run(() -> replicas.lifecycle().assign(
+        shard.run(() -> replicas.assign(
                 new AssignedPartition(partition, partition.topic(), registration, LogConfig.DEFAULT, 1,
                         Throttled.NONE)));
     }
@@ -109,7 +109,7 @@ class ShardReplicasTest {
 
     private AtomicBoolean stop() {
         AtomicBoolean isReleased = new AtomicBoolean();
-        shard.run(() -> replicas.lifecycle().stop(() -> isReleased.set(true)));
+        shard.run(() -> replicas.stop(() -> isReleased.set(true)));
         return isReleased;
     }
 
@@ -119,7 +119,7 @@ class ShardReplicasTest {
         passMs(1_000);
         assertThat(find(EARLIER)).isInstanceOf(Hosted.class);
         disk.faults().failNext(DiskOperation.RENAME, A.resolve("t-0"));
-        shard.run(() -> replicas.lifecycle().unassign(EARLIER));
+        shard.run(() -> replicas.unassign(EARLIER));
         assign(LATER);
         passMs(1_000);
         assertThat(find(LATER)).isInstanceOf(Hosted.class);
@@ -143,7 +143,7 @@ class ShardReplicasTest {
     void theLogOfADeletedTopicIsNotKept(int openMs) throws IOException {
         assign(EARLIER);
         passMs(openMs);
-        shard.run(() -> replicas.lifecycle().unassign(EARLIER));
+        shard.run(() -> replicas.unassign(EARLIER));
         assign(LATER);
         passMs(1_000);
         assertThat(find(LATER)).isInstanceOf(Hosted.class);
@@ -180,7 +180,7 @@ class ShardReplicasTest {
         passMs(10_000);
         store.checkpoint();
         long before = disk.operationCount();
-        shard.run(() -> partitions.forEach(replicas.lifecycle()::unassign));
+        shard.run(() -> partitions.forEach(replicas::unassign));
         passMs(100_000);
         assertThat((disk.operationCount() - before) / partitions.size())
                 .as("a rename, a sync and four deletions").isEqualTo(6);
@@ -193,7 +193,7 @@ class ShardReplicasTest {
     void aWriteWaitsForTheLogOfATopicThatIsCreatedAgain() {
         assign(EARLIER);
         passMs(1_000);
-        shard.run(() -> replicas.lifecycle().unassign(EARLIER));
+        shard.run(() -> replicas.unassign(EARLIER));
         assign(LATER);
         assertThat(shard.call(() -> replicas.isAboutToLead(EARLIER))).isFalse();
         assertThat(shard.call(() -> replicas.isAboutToLead(LATER))).isTrue();
@@ -216,7 +216,7 @@ class ShardReplicasTest {
     void stopWaitsForLogsThatAreBeingDeletedAndOpensNoOther() {
         assign(EARLIER);
         passMs(1_000);
-        shard.run(() -> replicas.lifecycle().unassign(EARLIER));
+        shard.run(() -> replicas.unassign(EARLIER));
         assign(LATER);
         AtomicBoolean isReleased = stop();
         assertThat(isReleased).isFalse();

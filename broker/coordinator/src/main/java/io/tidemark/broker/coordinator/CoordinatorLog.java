@@ -5,17 +5,24 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.AppendOrigin;
+import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.request.ProduceListener;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.request.ProduceResult;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,12 +39,25 @@ final class CoordinatorLog<S, R> {
     /** The most uncommitted batches; with that many, appends fail. */
     static final int MAX_UNCOMMITTED = 1 << 16;
 
+    /** The most bytes of a record beside its key and value: lengths, deltas, attributes, the header count. */
+    private static final int RECORD_OVERHEAD_BYTES = 32;
+
+    /** A placeholder: the log sets the epoch. */
+    private static final int NO_LEADER_EPOCH = -1;
+
     /**
      * The state after a batch that is not committed yet.
      *
      * @param endOffset the batch is committed when the high watermark reaches this offset
      */
     private record Uncommitted<S>(long endOffset, S state, Write write) {}
+
+    /** A record in its encoded form. */
+    private record Packed(ByteBuffer key, @Nullable ByteBuffer value) {
+        int bytes() {
+            return RECORD_OVERHEAD_BYTES + key.remaining() + (value == null ? 0 : value.remaining());
+        }
+    }
 
     /** An append to the partition; passes on its result once, in a task of its own. */
     private static final class Write implements ProduceListener {
@@ -73,7 +93,6 @@ final class CoordinatorLog<S, R> {
     private final Partition partition;
     private final Shard shard;
     private final Clock clock;
-    private final RecordBatches<R> batches;
     private final Queue<Uncommitted<S>> uncommitted = new ArrayDeque<>();
     private S newest;
     private S committed;
@@ -86,7 +105,6 @@ final class CoordinatorLog<S, R> {
         this.partition = partition;
         this.shard = partition.shard();
         this.clock = clock;
-        batches = new RecordBatches<>(kind.format(), kind.compression());
         newest = loaded;
         committed = loaded;
     }
@@ -112,7 +130,7 @@ final class CoordinatorLog<S, R> {
      * @return false if it is refused at once
      */
     boolean append(List<R> records, Consumer<Errors> callback) {
-        return append(AppendOrigin.COORDINATOR, () -> batches.batch(records, clock.wallMs()),
+        return append(AppendOrigin.COORDINATOR, () -> batch(records, clock.wallMs()),
                 state -> replay(state, records), callback);
     }
 
@@ -129,7 +147,7 @@ final class CoordinatorLog<S, R> {
     void appendInTransaction(long producerId, short producerEpoch, List<R> records,
             Consumer<Errors> callback) {
         append(AppendOrigin.COORDINATOR,
-                () -> batches.batch(records, clock.wallMs(), producerId, producerEpoch),
+                () -> batch(records, clock.wallMs(), producerId, producerEpoch),
                 state -> replayInTransaction(state, producerId, records), callback);
     }
 
@@ -175,7 +193,7 @@ final class CoordinatorLog<S, R> {
      * refused, since later records may depend on it.
      */
     void appendInParts(List<R> records, Consumer<Errors> callback) {
-        List<List<R>> parts = batches.parts(records,
+        List<List<R>> parts = parts(records,
                 partition.log().config().acceptance().maxMessageBytes());
         Consumer<Errors> each = new Consumer<>() {
             private int left = parts.size();
@@ -236,5 +254,60 @@ final class CoordinatorLog<S, R> {
         LOG.error("Failed to append the coordinator's records to {}: {} {}", partition, produceResult.error(),
                 produceResult.message());
         return Errors.UNKNOWN_SERVER_ERROR;
+    }
+
+    // ---- encoding
+
+    /** Builds one batch of all records. */
+    private ByteBuffer batch(List<R> records, long timestampMs) {
+        return batch(records, timestampMs, bytes -> MemoryRecords.builder(bytes, kind.compression(),
+                TimestampType.CREATE_TIME, 0));
+    }
+
+    /** Builds one batch within a producer's transaction. The log does not check its sequence numbers. */
+    private ByteBuffer batch(List<R> records, long timestampMs, long producerId, short producerEpoch) {
+        return batch(records, timestampMs, bytes -> MemoryRecords.builder(bytes, RecordBatch.MAGIC,
+                kind.compression(), TimestampType.CREATE_TIME, 0, timestampMs, producerId, producerEpoch, 0,
+                true, NO_LEADER_EPOCH));
+    }
+
+    private ByteBuffer batch(List<R> records, long timestampMs,
+            Function<ByteBuffer, MemoryRecordsBuilder> builders) {
+        List<Packed> packed = new ArrayList<>(records.size());
+        int bytes = RecordBatch.HEADER_BYTES;
+        for (R record : records) {
+            Packed each = pack(record);
+            packed.add(each);
+            bytes += each.bytes();
+        }
+        try (MemoryRecordsBuilder builder = builders.apply(ByteBuffer.allocate(bytes))) {
+            for (Packed each : packed)
+                builder.append(timestampMs, each.key(), each.value());
+            return builder.build().buffer();
+        }
+    }
+
+    /**
+     * Splits records into parts of at most that many bytes, in order; only a part with a single record may be larger.
+     */
+    private List<List<R>> parts(List<R> records, int maxBytes) {
+        List<List<R>> parts = new ArrayList<>();
+        int begin = 0;
+        int bytes = RecordBatch.HEADER_BYTES;
+        for (int i = 0; i < records.size(); i++) {
+            int more = pack(records.get(i)).bytes();
+            if (i > begin && bytes + more > maxBytes) {
+                parts.add(records.subList(begin, i));
+                begin = i;
+                bytes = RecordBatch.HEADER_BYTES;
+            }
+            bytes += more;
+        }
+        parts.add(records.subList(begin, records.size()));
+        return parts;
+    }
+
+    private Packed pack(R record) {
+        return new Packed(kind.format().key(record), kind.format().value(record));
     }
 }

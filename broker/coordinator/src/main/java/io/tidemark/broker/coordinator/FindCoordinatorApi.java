@@ -1,21 +1,26 @@
 package io.tidemark.broker.coordinator;
 
+import io.tidemark.broker.api.AccessDecision;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.BrokerRetention;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.metadata.record.Listener;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
@@ -23,6 +28,7 @@ import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +62,7 @@ public final class FindCoordinatorApi
 
     @Override
     public AccessRule<FindCoordinatorRequestData, FindCoordinatorResponseData> accessRule() {
-        return new FindCoordinatorRule();
+        return FindCoordinatorApi::admit;
     }
 
     @Override
@@ -65,15 +71,18 @@ public final class FindCoordinatorApi
         if (request.body().keyType() == CoordinatorType.TRANSACTION.id())
             BrokerRetention.markTransactional(request.connection());
         ClusterView view = new ClusterView(images.get(), request.connection().listenerName());
-        boolean hasKeys = request.version() >= FIRST_WITH_KEYS;
-        List<String> keys = hasKeys ? request.body().coordinatorKeys() : List.of(request.body().key());
-        List<Coordinator> found = keys.stream().map(key -> find(key, view, request)).toList();
+        List<Coordinator> found = keys(request).stream().map(key -> find(key, view, request)).toList();
         FindCoordinatorResponseData response = new FindCoordinatorResponseData();
-        if (hasKeys)
+        if (request.version() >= FIRST_WITH_KEYS)
             response.setCoordinators(found);
         else
             fillOne(response, found.getFirst());
         responder.respond(response);
+    }
+
+    private static List<String> keys(ApiRequest<FindCoordinatorRequestData> request) {
+        return request.version() >= FIRST_WITH_KEYS ? request.body().coordinatorKeys()
+                : List.of(request.body().key());
     }
 
     /** Copies the only coordinator into the response. Before version 4 even a success has a message. */
@@ -136,8 +145,54 @@ public final class FindCoordinatorApi
         }
     }
 
-    static Coordinator notFound(String key, Errors error, String why) {
+    private static Coordinator notFound(String key, Errors error, String why) {
         return new Coordinator().setKey(key).setNodeId(NO_NODE).setPort(NO_NODE).setErrorCode(error.code())
                 .setErrorMessage(why);
+    }
+
+    // ---- access
+
+    /** A key needs Describe on the group or on the transactional id. */
+    private static AccessDecision<FindCoordinatorRequestData, FindCoordinatorResponseData> admit(
+            ApiRequest<FindCoordinatorRequestData> request, ClientAccess access) {
+        FindCoordinatorRequestData body = request.body();
+        List<String> permitted = new ArrayList<>();
+        List<Coordinator> refused = new ArrayList<>();
+        for (String each : keys(request)) {
+            AccessRight needed = needed(body.keyType(), each);
+            if (access.may(needed.operation(), needed.type(), needed.name()))
+                permitted.add(each);
+            else
+                refused.add(notFound(each, needed.error(), needed.missingFor(access.principal())));
+        }
+        if (refused.isEmpty())
+            return new AccessDecision.Granted<>();
+        if (request.version() < FIRST_WITH_KEYS)
+            return new AccessDecision.Refused<>(refusalOfOne(refused.getFirst()));
+        return permitted.isEmpty()
+                ? new AccessDecision.Refused<>(new FindCoordinatorResponseData().setCoordinators(refused))
+                : new AccessDecision.Restricted<>(body.duplicate().setCoordinatorKeys(permitted),
+                        response -> withRefused(response, refused));
+    }
+
+    /** Returns the right that a key needs; share groups are for the brokers alone. */
+    private static AccessRight needed(byte type, String key) {
+        if (type == CoordinatorType.GROUP.id())
+            return new AccessRight(AclOperation.DESCRIBE, ResourceType.GROUP, key);
+        return type == CoordinatorType.TRANSACTION.id()
+                ? new AccessRight(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, key)
+                : AccessRight.onCluster(AclOperation.CLUSTER_ACTION);
+    }
+
+    private static FindCoordinatorResponseData refusalOfOne(Coordinator refused) {
+        return new FindCoordinatorResponseData().setNodeId(refused.nodeId()).setPort(refused.port())
+                .setErrorCode(refused.errorCode()).setErrorMessage(refused.errorMessage());
+    }
+
+    private static FindCoordinatorResponseData withRefused(FindCoordinatorResponseData response,
+            List<Coordinator> refused) {
+        List<Coordinator> all = new ArrayList<>(response.coordinators());
+        all.addAll(refused);
+        return response.setCoordinators(all);
     }
 }

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * {@link io.tidemark.broker.fetch}.
  */
 public final class FetchApi implements ApiHandler<FetchRequestData, FetchResponseData>, ConnectionObserver {
-    private static final short FIRST_WITH_SESSIONS = 7;
+    static final short FIRST_WITH_SESSIONS = 7;
     private static final short FIRST_WITH_FOLLOWERS_FOR_CONSUMERS = 11;
     private static final short FIRST_WITH_IDS = 13;
     private static final short FIRST_WITH_REPLICA_STATE = 15;
@@ -114,6 +114,11 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
     @Override
     public boolean isInterBroker(ApiRequest<FetchRequestData> request) {
         return request.body().replicaId() >= 0 || request.body().replicaState().replicaId() >= 0;
+    }
+
+    static int replicaId(ApiRequest<FetchRequestData> request) {
+        return request.version() >= FIRST_WITH_REPLICA_STATE ? request.body().replicaState().replicaId()
+                : request.body().replicaId();
     }
 
     @Override
@@ -196,7 +201,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
                 return;
             }
             RegisteredSession registeredSession = wantsSession && !started.isEmpty()
-                    ? fetches.register(started, usesIds(), replica() >= 0)
+                    ? fetches.register(started, usesIds(), replicaId(request) >= 0)
                     : null;
             isSessionless = registeredSession == null;
             fetch(started,
@@ -211,7 +216,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
 
         /** Followers are never refused: their state is limited by the replicas. */
         private boolean fitsBudget(FetchSession grown) {
-            return replica() >= 0 || grown.fitsBudget();
+            return replicaId(request) >= 0 || grown.fitsBudget();
         }
 
         /** Responds with the records that are available now, and keeps nothing. */
@@ -290,14 +295,9 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             return value < 0 ? PartitionFetch.NO_EPOCH : value;
         }
 
-        private int replica() {
-            return request.version() >= FIRST_WITH_REPLICA_STATE ? body.replicaState().replicaId()
-                    : body.replicaId();
-        }
-
         private FetchReader reader(long logStartOffset, long unverifiedOffset) {
             boolean hasState = request.version() >= FIRST_WITH_REPLICA_STATE;
-            int replica = replica();
+            int replica = replicaId(request);
             if (replica >= 0)
                 return new FetchReader.Follower(replica, hasState ? body.replicaState().replicaEpoch() : -1,
                         logStartOffset, unverifiedOffset);
@@ -312,7 +312,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             from.forEachShard(request.connection()::uses);
             int atMost = Math.min(maxBytes, Math.max(0, body.maxBytes()));
             int atLeast = Math.min(body.minBytes(), atMost);
-            FetchParams params = replica() < 0 ? new FetchParams(atLeast, atMost, maxWaitMs)
+            FetchParams params = replicaId(request) < 0 ? new FetchParams(atLeast, atMost, maxWaitMs)
                     : new FetchParams(atLeast, atMost, maxWaitMs,
                             looksAtRacks ? 0 : FOLLOWER_HW_WAIT_MS)
                             .withInFlight(PipelineFields.inFlight(body));

@@ -8,11 +8,17 @@ import io.tidemark.broker.api.AccessDecision;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClientAccess;
+import io.tidemark.broker.fetch.ConnectionFetches;
 import io.tidemark.broker.net.ClientConnection;
+import io.tidemark.common.access.Authorizer;
 import io.tidemark.common.wire.RecordsRegion;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -41,9 +47,6 @@ import org.apache.kafka.common.resource.ResourceType;
  * its fetch waits for records, so the response is checked once more, by the ACLs of that moment.
  */
 final class FetchRule implements AccessRule<FetchRequestData, FetchResponseData> {
-    private static final short FIRST_WITH_SESSIONS = 7;
-    private static final short FIRST_WITH_REPLICA_STATE = 15;
-
     private final TopicNames names;
     private final AccessRule<FetchRequestData, FetchResponseData> ofConsumers;
     private final Map<ClientConnection, SessionPermits> permits = new ConcurrentHashMap<>();
@@ -65,21 +68,16 @@ final class FetchRule implements AccessRule<FetchRequestData, FetchResponseData>
     @Override
     public AccessDecision<FetchRequestData, FetchResponseData> admit(ApiRequest<FetchRequestData> request,
             ClientAccess access) {
-        boolean isIncremental = request.version() >= FIRST_WITH_SESSIONS
+        boolean isIncremental = request.version() >= FetchApi.FIRST_WITH_SESSIONS
                 && request.body().sessionEpoch() > FetchMetadata.INITIAL_EPOCH;
         FetchRequestData body = request.body();
-        if (replica(request) == FetchRequest.CONSUMER_REPLICA_ID)
+        if (FetchApi.replicaId(request) == FetchRequest.CONSUMER_REPLICA_ID)
             return (isIncremental ? admitIncremental(request, access) : admitFull(request, access))
                     .changing(body, response -> forConsumer(response, access.now()));
         if (!access.mayOnCluster(AclOperation.CLUSTER_ACTION))
             return isIncremental ? withoutSession(body) : refusedBroker(body);
         return new AccessDecision.Restricted<>(body,
                 response -> forBroker(response, access.now()));
-    }
-
-    private static int replica(ApiRequest<FetchRequestData> request) {
-        return request.version() >= FIRST_WITH_REPLICA_STATE ? request.body().replicaState().replicaId()
-                : request.body().replicaId();
     }
 
     private AccessDecision<FetchRequestData, FetchResponseData> admitFull(
@@ -163,5 +161,41 @@ final class FetchRule implements AccessRule<FetchRequestData, FetchResponseData>
         }
         topic.setPartitions(topic.partitions().stream()
                 .map(each -> FetchResponse.partitionResponse(each.partitionIndex(), error)).toList());
+    }
+
+    /**
+     * The authorizers by which the fetch sessions of one connection were permitted. Safe on any thread, since rules may run
+     * on those of a plug-in.
+     */
+    private static final class SessionPermits {
+        /** By session id, oldest first; copied on write. A session without an entry is ended at its next fetch. */
+        private final AtomicReference<Map<Integer, Authorizer>> bySession = new AtomicReference<>(Map.of());
+
+        void add(int sessionId, Authorizer authorizer) {
+            change(sessions -> {
+                sessions.put(sessionId, authorizer);
+                if (sessions.size() > ConnectionFetches.MAX_SESSIONS)
+                    sessions.pollFirstEntry();
+            });
+        }
+
+        void remove(int sessionId) {
+            if (bySession.get().containsKey(sessionId))
+                change(sessions -> sessions.remove(sessionId));
+        }
+
+        private void change(Consumer<SequencedMap<Integer, Authorizer>> change) {
+            bySession.updateAndGet(before -> {
+                SequencedMap<Integer, Authorizer> after = new LinkedHashMap<>(before);
+                change.accept(after);
+                return after;
+            });
+        }
+
+        /** Returns whether a consumer began the session, and no ACL has changed since. */
+        @SuppressWarnings("ReferenceEquality") // Each change of ACLs creates another authorizer.
+        boolean isCurrent(int sessionId, Authorizer newest) {
+            return bySession.get().get(sessionId) == newest;
+        }
     }
 }

@@ -62,6 +62,7 @@ final class ProduceRequestState {
     private final ApiRequest<ProduceRequestData> request;
     private final MetadataCache images;
     private final Responder<ProduceResponseData> responder;
+    /** Whether the request has a transactional batch but no transactional id, so that it cannot be authorized. */
     private final boolean lacksTransactionalId;
     private final long heldMs;
     private final List<TopicAppends> topics = new ArrayList<>();
@@ -80,7 +81,8 @@ final class ProduceRequestState {
         this.request = request;
         this.images = images;
         this.responder = responder;
-        lacksTransactionalId = lacksTransactionalId(request.body());
+        lacksTransactionalId = request.body().transactionalId() == null
+                && ProduceRule.isTransactional(request.body());
         heldMs = request.connection().heldMs();
         arrivedMs = nowMs;
         awaitsCommit = acks() == ProduceRequest.ALL;
@@ -149,21 +151,6 @@ final class ProduceRequestState {
     }
 
     // ---- validation before the appends
-
-    /**
-     * Returns whether the request has a transactional batch but no transactional id, so that it cannot be authorized.
-     */
-    private static boolean lacksTransactionalId(ProduceRequestData body) {
-        if (body.transactionalId() != null)
-            return false;
-        for (TopicProduceData topic : body.topicData()) {
-            for (PartitionProduceData each : topic.partitionData()) {
-                if (BatchFrame.isTransactional(each.records()))
-                    return true;
-            }
-        }
-        return false;
-    }
 
     private PartitionAppend write(@Nullable TopicImage topic, PartitionProduceData data) {
         TopicIdPartition target = RequestedPartitions.find(topic, data.index());

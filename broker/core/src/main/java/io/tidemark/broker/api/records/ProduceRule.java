@@ -11,6 +11,7 @@ import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.produce.BatchFrame;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
@@ -60,9 +61,15 @@ final class ProduceRule implements AccessRule<ProduceRequestData, ProduceRespons
                 || access.may(AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, id);
     }
 
-    private static boolean isTransactional(ProduceRequestData body) {
-        return body.topicData().stream().flatMap(topic -> topic.partitionData().stream())
-                .anyMatch(each -> BatchFrame.isTransactional(each.records()));
+    /** Returns whether any batch of the request is transactional. */
+    static boolean isTransactional(ProduceRequestData body) {
+        for (TopicProduceData topic : body.topicData()) {
+            for (PartitionProduceData partition : topic.partitionData()) {
+                if (BatchFrame.isTransactional(partition.records()))
+                    return true;
+            }
+        }
+        return false;
     }
 
     private static AccessDecision<ProduceRequestData, ProduceResponseData> refused(ProduceRequestData body) {

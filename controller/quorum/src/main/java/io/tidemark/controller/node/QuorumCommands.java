@@ -1,11 +1,13 @@
 package io.tidemark.controller.node;
 
+import com.google.protobuf.Message;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.Voter;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.active.ControllerActivationListener;
 import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.identity.ControllerIdentity;
@@ -19,16 +21,20 @@ import io.tidemark.controller.membership.VoterRecords;
 import io.tidemark.controller.membership.VoterRegistrar;
 import io.tidemark.controller.pull.MetadataPullService;
 import io.tidemark.controller.raft.RaftNode;
+import io.tidemark.controller.rpc.RpcControllerCalls;
 import io.tidemark.controller.rpc.RpcTransport;
 import io.tidemark.controller.service.CommandRegistry;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.DescribeQuorumRequestData;
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
 import org.apache.kafka.common.message.UnregisterControllerRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.jspecify.annotations.Nullable;
 
 /** The requests about the quorum itself, and the components that handle them. */
 final class QuorumCommands {
@@ -77,5 +83,37 @@ final class QuorumCommands {
                         new UnregisterController())
                 .serveVersions(ApiKeys.DESCRIBE_QUORUM, DescribeQuorumRequestData.class,
                         description::describe);
+    }
+
+    /**
+     * Sends a hello to a node that is about to become a voter, over a connection of its own. Confined to the controller's
+     * shard.
+     */
+    private static final class VoterInquiry implements VoterChanges.HelloSender {
+        private static final int TIMEOUT_MS = 2_000;
+
+        private final RpcTransport transport;
+        private final RpcControllerCalls calls;
+        private @Nullable Voter candidate;
+
+        VoterInquiry(Shard shard, RpcTransport transport) {
+            this.transport = transport;
+            this.calls = new RpcControllerCalls(shard, transport, this::address, TIMEOUT_MS);
+        }
+
+        private @Nullable InetSocketAddress address(int nodeId) {
+            return candidate == null || candidate.nodeId() != nodeId ? null
+                    : InetSocketAddress.createUnresolved(candidate.host(), candidate.port());
+        }
+
+        @Override
+        public void hello(Voter voter, Consumer<Outcome<Message>> callback) {
+            calls.disconnect(voter.nodeId());
+            candidate = voter;
+            calls.call(voter.nodeId(), transport.handshake().hello(), TIMEOUT_MS, outcome -> {
+                calls.disconnect(voter.nodeId());
+                callback.accept(outcome);
+            });
+        }
     }
 }

@@ -289,7 +289,7 @@ class RaftQuorumTest {
         requireEqualImages();
         TinyController leader = controller(active());
         int epoch = leader.activeEpoch();
-        RaftTerms.endTerm(jraft(notActive()), epoch - 1);
+        Resignation.endTerm(jraft(notActive()), epoch - 1);
         leader.set("after", "value");
         Await.until("it is decided", () -> has(leader, "after") || leader.activeEpoch() != epoch);
         assertThat(leader.activeEpoch()).isEqualTo(epoch);

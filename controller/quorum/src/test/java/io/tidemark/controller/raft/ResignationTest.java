@@ -11,19 +11,19 @@ import com.alipay.sofa.jraft.rpc.RaftServerService;
 import java.lang.reflect.Proxy;
 import org.junit.jupiter.api.Test;
 
-class RaftTermsTest {
+class ResignationTest {
     /** An exception in the pool that ends terms would halt the process. */
     @Test
     void aNodeThatClosesItsLogHasNoTermToEnd() {
         Node stopping = nodeWithClosedLog(State.STATE_SHUTTING);
-        RaftTerms.endTerm(stopping, 3);
-        assertThat(RaftTerms.currentTerm(stopping)).isZero();
+        Resignation.endTerm(stopping, 3);
+        assertThat(Resignation.currentTerm(stopping)).isZero();
     }
 
     @Test
     void aClosedLogOfARunningNodeIsAFault() {
         Node running = nodeWithClosedLog(State.STATE_LEADER);
-        assertThatThrownBy(() -> RaftTerms.endTerm(running, 3)).hasMessage("Node is shutting down");
+        assertThatThrownBy(() -> Resignation.endTerm(running, 3)).hasMessage("Node is shutting down");
     }
 
     /** Fails every request for a vote, as JRaft does once its log manager has stopped. */

@@ -6,6 +6,7 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.active.QuorumController;
+import io.tidemark.controller.call.CallerConnection;
 import io.tidemark.controller.call.FailoverDelays;
 import io.tidemark.controller.call.PortProbe.ProbeResult;
 import io.tidemark.controller.decision.partition.FenceBrokerSweep;
@@ -92,8 +93,24 @@ final class Fencing {
         probes.forget();
     }
 
+    /**
+     * Records a contact with a broker, and starts its session if it has none.
+     *
+     * @param endOffset the end of the committed metadata
+     */
+    BrokerHeartbeatState renewSession(BrokerImage broker, @Nullable CallerConnection connection,
+            long endOffset) {
+        long now = clock.monotonicNanos();
+        BrokerHeartbeatState state = tracker.find(broker.id(), broker.epoch());
+        if (state == null)
+            state = tracker.begin(broker.id(), broker.epoch(), endOffset, now);
+        tracker.touch(state, connection, now);
+        scheduleCheck();
+        return state;
+    }
+
     /** Schedules the next check of the sessions, if none is scheduled; called when a session begins. */
-    void scheduleCheck() {
+    private void scheduleCheck() {
         if (nextCheck != null)
             return;
         OptionalLong nanos = tracker.nanosToNextCheck(clock.monotonicNanos());

@@ -58,7 +58,6 @@ final class Registrations {
         }
     }
 
-    private final Clock clock;
     private final QuorumController controller;
     private final BrokerHeartbeatTracker tracker;
     private final BrokerSweeps sweeps;
@@ -68,7 +67,6 @@ final class Registrations {
 
     Registrations(Clock clock, QuorumController controller, BrokerHeartbeatTracker tracker,
             BrokerSweeps sweeps, Fencing fencing) {
-        this.clock = clock;
         this.controller = controller;
         this.tracker = tracker;
         this.sweeps = sweeps;
@@ -186,12 +184,7 @@ final class Registrations {
     /** Starts the session of a registered broker, and responds. */
     private Outcome<BrokerRegistrationResponseData> registered(@Nullable CallerConnection connection,
             BrokerImage registered, long endOffset) {
-        long now = clock.monotonicNanos();
-        BrokerHeartbeatState brokerHeartbeatState = tracker.find(registered.id(), registered.epoch());
-        if (brokerHeartbeatState == null)
-            brokerHeartbeatState = tracker.begin(registered.id(), registered.epoch(), endOffset, now);
-        tracker.touch(brokerHeartbeatState, connection, now);
-        fencing.scheduleCheck();
+        fencing.renewSession(registered, connection, endOffset);
         return new Answered<>(new BrokerRegistrationResponseData().setBrokerEpoch(registered.epoch()));
     }
 

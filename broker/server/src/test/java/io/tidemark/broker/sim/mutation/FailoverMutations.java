@@ -28,7 +28,7 @@ final class FailoverMutations {
                     FailoverScenario.SessionOnControllers.class, 0, REPLICA + "ControllerContact",
                     "? configuredSessionMs : toldMs", "? configuredSessionMs : configuredSessionMs"),
             new Mutation("a heartbeat gives a lease to a broker with old metadata",
-                    FailoverScenario.Paused.class, 10, LIFECYCLE + "Heartbeats",
+                    FailoverScenario.Paused.class, 10, LIFECYCLE + "BrokerLifecycle",
                     "sweeps.leaseOffset(request.brokerId())", "0"),
             new Mutation("followers give no lease",
                     FailoverScenario.ControllersAway.class, 0, ISR + "LeaderLease",

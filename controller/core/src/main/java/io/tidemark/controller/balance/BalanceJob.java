@@ -3,11 +3,14 @@ package io.tidemark.controller.balance;
 import io.tidemark.common.balance.BalancePlan;
 import io.tidemark.common.balance.BalancePlanner;
 import io.tidemark.common.balance.MoveExecutor.Ended;
+import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.controller.call.BalanceDirective;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicIdPartition;
@@ -27,6 +30,9 @@ final class BalanceJob {
     /** For how long brokers may fail to report before the log says who is missing. */
     static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /** For how many intervals between two looks the balance waits for a broker to come back. */
+    static final int PATIENCE_INTERVALS = 2;
+
     /** The time between two steps while something is going on, in milliseconds. */
     static final long STEP_MS = 500;
 
@@ -39,7 +45,6 @@ final class BalanceJob {
 
     private final long activatedNanos;
     private final MovesUnderWay underWay = new MovesUnderWay();
-    private final AbsentBrokers absent = new AbsentBrokers();
     private final FactorRaise raise = new FactorRaise();
     private @Nullable BalancePace pace;
     private Phase phase;
@@ -48,6 +53,9 @@ final class BalanceJob {
 
     /** How many moves of the current plan are done. */
     private int moved;
+
+    /** Since when each broker is known not to be running. */
+    private Map<Integer, Long> absentSinceNanos = Map.of();
 
     /** What the last warning was about, since each is logged once. */
     private String lastObstacle = "";
@@ -123,7 +131,7 @@ final class BalanceJob {
         if (!isDue || !underWay.isEmpty())
             return List.of();
         int others = ofOthers(now);
-        List<Integer> expected = absent.expected(now);
+        List<Integer> expected = expectedBrokers(now);
         if (others > 0) {
             obstacle("waiting for a manual reassignment of " + others + " partitions", "others");
         } else if (!expected.isEmpty()) {
@@ -140,6 +148,22 @@ final class BalanceJob {
         return now.image().topics().counts().reassigning() - underWay.reassigning(now);
     }
 
+    /**
+     * A plan that is made while a broker restarts would move what has to move back afterwards. Notes which brokers are
+     * not running, and returns those that are expected back.
+     */
+    private List<Integer> expectedBrokers(Observation now) {
+        Map<Integer, Long> absent = new HashMap<>();
+        for (BrokerImage each : now.image().brokers().all()) {
+            if (!each.canLead() && !now.settings().drained().contains(each.id()))
+                absent.put(each.id(), absentSinceNanos.getOrDefault(each.id(), now.nowNanos()));
+        }
+        absentSinceNanos = absent;
+        long patienceNanos = PATIENCE_INTERVALS * now.settings().intervalNanos();
+        return absent.entrySet().stream().filter(each -> now.nowNanos() - each.getValue() < patienceNanos)
+                .map(Map.Entry::getKey).sorted().toList();
+    }
+
     /** Shows why nothing happens, and logs it unless the last obstacle was the same. */
     private void obstacle(String sentence, String key) {
         status = sentence;
@@ -152,7 +176,7 @@ final class BalanceJob {
 
     private List<Move> look(Observation now, long sinceNanos) {
         boolean isWanted = now.settings().isEnabled() || raise.isDue(now);
-        if (!isWanted || ofOthers(now) > 0 || !absent.expected(now).isEmpty()) {
+        if (!isWanted || ofOthers(now) > 0 || !expectedBrokers(now).isEmpty()) {
             phase = new Phase.Resting(now.nowNanos());
             return List.of();
         }

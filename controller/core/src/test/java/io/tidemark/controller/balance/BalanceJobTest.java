@@ -176,7 +176,7 @@ class BalanceJobTest {
         assertThat(waiting.directive().getStatus()).contains("waiting for brokers [1]");
         assertThat(waiting.wantsReplicasSince()).isEmpty();
         cluster.stepAfterMs(TimeUnit.NANOSECONDS.toMillis(
-                AbsentBrokers.PATIENCE_INTERVALS * cluster.settings.intervalNanos()));
+                BalanceJob.PATIENCE_INTERVALS * cluster.settings.intervalNanos()));
         assertThat(begin().starts()).as("it does not wait for ever").isNotEmpty();
     }
 

@@ -11,6 +11,7 @@ import io.tidemark.controller.decision.ReportedLogEnds.Election;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, ReportedLogEnds reports,
         Election election) {
     private static final int NO_LEADER = PartitionImage.NO_LEADER;
-    static final Comparator<LogEnd> BY_LENGTH = Comparator.comparingInt(LongestLogElection::lastEpoch)
+    private static final Comparator<LogEnd> BY_LENGTH = Comparator.comparingInt(LongestLogElection::lastEpoch)
             .thenComparingLong(LogEnd::getEndOffset);
 
     /**
@@ -62,9 +63,40 @@ record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, Re
             return NO_LEADER;
         if (!isForced && replicas.stream().allMatch(id -> was.isLost(id)))
             return NO_LEADER;
-        List<LogEnd> best = RecoveredLogs.mostComplete(logs);
+        List<LogEnd> best = mostComplete(logs);
         return IntStream.of(awaited).filter(id -> best.contains(endOf(id)) && eligibility.mayLead(was, id))
                 .findFirst().orElse(NO_LEADER);
+    }
+
+    /**
+     * Returns the logs that may lead when the last leader is unknown, which all end alike; at least one unless there is
+     * none. The log with the latest leader epoch, and then the longest, has all that was committed, with one exception:
+     * a leader may write a few records and fail, and its successor may commit other, older records at those offsets
+     * without writing any itself. The high watermarks show that case.
+     */
+    private static List<LogEnd> mostComplete(List<LogEnd> logs) {
+        List<LogEnd> candidates = logs.stream()
+                .filter(log -> logs.stream().noneMatch(other -> isSuperseded(log, other))).toList();
+        return candidates.stream().filter(log -> candidates.stream()
+                .allMatch(other -> BY_LENGTH.compare(log, other) >= 0)).toList();
+    }
+
+    /** Whether the other log has committed records that this one lacks, and not the other way round. */
+    private static boolean isSuperseded(LogEnd log, LogEnd other) {
+        // Retention has emptied the other log, and deletes only what is committed.
+        if (other.getEpochsCount() == 0)
+            return other.getEndOffset() > log.getEndOffset();
+        return commonEnd(log, other).stream()
+                .anyMatch(end -> other.getHighWatermark() > end && log.getHighWatermark() <= end);
+    }
+
+    /** Returns the offset up to which two logs are equal; empty if their reports share no leader epoch. */
+    private static OptionalLong commonEnd(LogEnd log, LogEnd other) {
+        return log.getEpochsList().stream()
+                .flatMapToLong(own -> other.getEpochsList().stream()
+                        .filter(each -> each.getLeaderEpoch() == own.getLeaderEpoch())
+                        .mapToLong(each -> Math.min(each.getEndOffset(), own.getEndOffset())))
+                .max();
     }
 
     /** Returns the candidate of an unclean election, or a replica that has reported all its records and more. */

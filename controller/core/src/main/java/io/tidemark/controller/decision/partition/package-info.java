@@ -41,7 +41,7 @@
  * known leader is the previous one, if it is still a replica and has not lost its log directory; otherwise a replica
  * that leaves the ELR by an unclean stop while there is no last known leader, since its log may be complete, and no
  * other is known to have more records. After a recovery of the quorum the last leader is unknown; then the most complete
- * log leads ({@code RecoveredLogs}), in place of rows 5 and 6.
+ * log leads ({@code LongestLogElection}), in place of rows 5 and 6.
  *
  * <p><b>The eligible leader replicas</b> (ELR, KIP-966): empty while the ISR has min.insync.replicas members. Below
  * that, all replicas that were in the ISR or in the ELR and are not in the ISR now. While the ISR is that small the

@@ -21,20 +21,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /** Validates a registration against the image. Pure. */
-final class RegistrationRules {
+record RegistrationRules(ClusterImage image, BrokerRegistrationRequestData request) {
     /** The most listeners, log directories or features of a broker. */
     static final int MAX_PARTS = 1000;
 
     /** Directory ids below this one are reserved by Kafka, for instance for none, lost and unknown. */
     private static final long RESERVED_DIRECTORIES = 100;
-
-    private final ClusterImage image;
-    private final BrokerRegistrationRequestData request;
-
-    private RegistrationRules(ClusterImage image, BrokerRegistrationRequestData request) {
-        this.image = image;
-        this.request = request;
-    }
 
     /**
      * Returns why the registration is refused; empty if it is valid. The response has no field for the sentence, which

@@ -12,7 +12,6 @@ import io.tidemark.controller.call.FeatureRange;
 import io.tidemark.controller.call.FeatureRanges;
 import io.tidemark.controller.call.HelloRequest;
 import io.tidemark.controller.call.HelloResponse;
-import io.tidemark.controller.call.VoterAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -22,21 +21,10 @@ import org.apache.kafka.common.Uuid;
  * Handles hellos. Refuses a node of another cluster, a controller whose release is too old, and a voter
  * whose directory is not the one that the cluster knows: it has lost its votes and could vote twice.
  * All other nodes get the list of voters. Stateless.
+ *
+ * @param firstVoters the voters until the metadata contains them; empty when they are not known
  */
-public final class HelloHandler {
-    private final ControllerIdentity self;
-    private final Supplier<List<Voter>> firstVoters;
-
-    /**
-     * Creates the handler of one controller.
-     *
-     * @param firstVoters the voters until the metadata contains them; empty when they are not known
-     */
-    public HelloHandler(ControllerIdentity self, Supplier<List<Voter>> firstVoters) {
-        this.self = self;
-        this.firstVoters = firstVoters;
-    }
-
+public record HelloHandler(ControllerIdentity self, Supplier<List<Voter>> firstVoters) {
     /**
      * Returns the response to a hello.
      *
@@ -54,8 +42,7 @@ public final class HelloHandler {
                 .setMetadataEndOffset(committed.endOffset()).setRecoveryId(self.recoveryId())
                 .addAllFeatures(FeatureRanges.ANNOUNCED);
         if (refusal.isEmpty())
-            voters(committed).forEach(each -> response.addVoters(VoterAddress.newBuilder()
-                    .setNodeId(each.nodeId()).setHost(each.host()).setPort(each.port())));
+            voters(committed).forEach(each -> response.addVoters(VoterMessages.of(each)));
         return response.build();
     }
 

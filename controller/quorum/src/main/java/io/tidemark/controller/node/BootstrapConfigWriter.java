@@ -15,16 +15,9 @@ import org.slf4j.LoggerFactory;
  * Writes cluster-wide settings from the active controller's configuration file into the metadata when they are not set
  * there yet; see {@link StaticMinInsyncReplicas}. Confined to the controller's shard.
  */
-public final class BootstrapConfigWriter implements ControllerActivationListener {
+public record BootstrapConfigWriter(NodeConfig config, QuorumController controller)
+        implements ControllerActivationListener {
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapConfigWriter.class);
-
-    private final NodeConfig config;
-    private final QuorumController controller;
-
-    public BootstrapConfigWriter(NodeConfig config, QuorumController controller) {
-        this.config = config;
-        this.controller = controller;
-    }
 
     @Override
     public void onActive(int epoch, ClusterImage image) {

@@ -14,21 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Dispatches calls by their type. Confined to the controller's shard. */
-public final class ControllerCallServer implements CallServer {
-    private final Function<HelloRequest, HelloResponse> helloResponder;
-    private final ForwardService forwards;
-    private final MetadataPullService pulls;
-    private final BrokerLifecycle lifecycle;
-
-    public ControllerCallServer(Function<HelloRequest, HelloResponse> helloResponder, ForwardService forwards,
-            MetadataPullService pulls,
-            BrokerLifecycle lifecycle) {
-        this.helloResponder = helloResponder;
-        this.forwards = forwards;
-        this.pulls = pulls;
-        this.lifecycle = lifecycle;
-    }
-
+public record ControllerCallServer(Function<HelloRequest, HelloResponse> helloResponder,
+        ForwardService forwards, MetadataPullService pulls, BrokerLifecycle lifecycle) implements CallServer {
     @Override
     public void onCall(CallerConnection connection, Message request, Consumer<Message> reply) {
         switch (request) {

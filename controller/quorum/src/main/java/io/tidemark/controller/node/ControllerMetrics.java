@@ -12,26 +12,17 @@ import io.tidemark.controller.rpc.RpcCounters;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** The metrics of a controller: what its newest committed image says of the cluster, and its connections. */
-final class ControllerMetrics implements MetricSource {
+/**
+ * The metrics of a controller: what its newest committed image says of the cluster, and its connections.
+ *
+ * @param shard owns the controller
+ */
+record ControllerMetrics(Shard shard, QuorumController controller, LongSupplier uncleanElections,
+        RpcCounters connections) implements MetricSource {
     private record State(ClusterImage image, boolean isActive) {
         static State of(QuorumController controller) {
             return new State(controller.committed(), controller.isActive());
         }
-    }
-
-    private final Shard shard;
-    private final QuorumController controller;
-    private final LongSupplier uncleanElections;
-    private final RpcCounters connections;
-
-    /** @param shard owns the controller */
-    ControllerMetrics(Shard shard, QuorumController controller, LongSupplier uncleanElections,
-            RpcCounters connections) {
-        this.shard = shard;
-        this.controller = controller;
-        this.uncleanElections = uncleanElections;
-        this.connections = connections;
     }
 
     @Override

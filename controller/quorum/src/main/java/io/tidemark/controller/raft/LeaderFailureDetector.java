@@ -16,8 +16,11 @@ import org.slf4j.LoggerFactory;
  * refuses connections. Then the voters start pre-votes one after the other. A majority must have detected the failure,
  * so a single node that cannot reach the leader does not end its term. In all other cases the {@link ElectionTimers}
  * decide. Safe on any thread.
+ *
+ * @param addresses returns the address of the voter with a name
  */
-final class LeaderFailureDetector {
+record LeaderFailureDetector(ElectionOrder order, ElectionTimers timers, PortProbe probe,
+        UnaryOperator<Voter> addresses) {
     /**
      * When the port is probed after the connection has closed, in milliseconds: a process that ends may close its port
      * after its connections, and on a busy machine a probe may fail for other reasons.
@@ -31,20 +34,6 @@ final class LeaderFailureDetector {
     private static final int TURN_MS = 120;
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderFailureDetector.class);
-
-    private final ElectionOrder order;
-    private final ElectionTimers timers;
-    private final PortProbe probe;
-    private final UnaryOperator<Voter> addresses;
-
-    /** @param addresses returns the address of the voter with a name */
-    LeaderFailureDetector(ElectionOrder order, ElectionTimers timers, PortProbe probe,
-            UnaryOperator<Voter> addresses) {
-        this.order = order;
-        this.timers = timers;
-        this.probe = probe;
-        this.addresses = addresses;
-    }
 
     /** Called by a worker when a connection of another controller has closed. */
     void onControllerDisconnected(int controller) {

@@ -13,27 +13,12 @@ import java.util.function.Consumer;
  *
  * <p>A voter's request for an actual vote is left to JRaft: either a majority has granted the pre-vote before or the
  * leader is transferring its leadership, and the candidate's term has begun anyway. Called by workers.
+ *
+ * @param leads whether this node is the leader or is transferring its leadership; called on any thread
+ * @param storage receives each request for a vote before JRaft does
  */
-final class LeaderStickiness implements VoteGuard {
-    private final BooleanSupplier leads;
-    private final ElectionTimers timers;
-    private final ElectionOrder order;
-    private final Consumer<RequestVoteRequest> storage;
-
-    /**
-     * Creates the guard of one node.
-     *
-     * @param leads whether this node is the leader or is transferring its leadership; called on any thread
-     * @param storage receives each request for a vote before JRaft does
-     */
-    LeaderStickiness(BooleanSupplier leads, ElectionTimers timers, ElectionOrder order,
-            Consumer<RequestVoteRequest> storage) {
-        this.leads = leads;
-        this.timers = timers;
-        this.order = order;
-        this.storage = storage;
-    }
-
+record LeaderStickiness(BooleanSupplier leads, ElectionTimers timers, ElectionOrder order,
+        Consumer<RequestVoteRequest> storage) implements VoteGuard {
     @Override
     public boolean refuses(RequestVoteRequest request) {
         boolean hasLeader = leads.getAsBoolean() || timers.hasLeader();

@@ -16,21 +16,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Gives up a node's leadership: transfers it to the voter with the longest log, or ends the term when no voter can
  * take over. Takes the node's lock, so it must be called by workers.
+ *
+ * @param leadingTerm the term in which the node is the leader according to its state machine, or 0; called on any
+ *     thread
  */
-final class Resignation {
+record Resignation(Node node, IntSupplier leadingTerm) {
     private static final Logger LOG = LoggerFactory.getLogger(Resignation.class);
-
-    private final Node node;
-    private final IntSupplier leadingTerm;
-
-    /**
-     * @param leadingTerm the term in which the node is the leader according to its state machine, or 0; called on any
-     *     thread
-     */
-    Resignation(Node node, IntSupplier leadingTerm) {
-        this.node = node;
-        this.leadingTerm = leadingTerm;
-    }
 
     /**
      * Gives up leadership, if the node has it. The node may be the leader for JRaft alone: while the state machine is

@@ -36,14 +36,9 @@ import org.jspecify.annotations.Nullable;
  * <p>An id that this broker does not know is not forwarded: the controller may know it already, but not the client's
  * rights.
  */
-final class DeleteTopicsRule implements AccessRule<DeleteTopicsRequestData, DeleteTopicsResponseData> {
+record DeleteTopicsRule(Supplier<ClusterImage> images)
+        implements AccessRule<DeleteTopicsRequestData, DeleteTopicsResponseData> {
     private static final AclOperation OPERATION = ApiOperations.of(ApiKeys.DELETE_TOPICS);
-
-    private final Supplier<ClusterImage> images;
-
-    DeleteTopicsRule(Supplier<ClusterImage> images) {
-        this.images = images;
-    }
 
     @Override
     public AccessDecision<DeleteTopicsRequestData, DeleteTopicsResponseData> admit(

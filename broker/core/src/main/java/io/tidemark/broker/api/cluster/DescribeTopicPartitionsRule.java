@@ -26,16 +26,9 @@ import org.apache.kafka.common.resource.ResourceType;
  * DescribeTopicPartitions: needs Describe on the topics. If a request is for all topics, those that the client may not
  * describe are left out.
  */
-final class DescribeTopicPartitionsRule
-        implements
-            AccessRule<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData> {
+record DescribeTopicPartitionsRule(Supplier<ClusterImage> images)
+        implements AccessRule<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData> {
     private static final AclOperation OPERATION = ApiOperations.of(ApiKeys.DESCRIBE_TOPIC_PARTITIONS);
-
-    private final Supplier<ClusterImage> images;
-
-    DescribeTopicPartitionsRule(Supplier<ClusterImage> images) {
-        this.images = images;
-    }
 
     @Override
     public AccessDecision<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData> admit(

@@ -16,15 +16,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the levels of this broker's loggers as configs (resource type 8, KIP-412). Safe on any thread. */
-final class LoggerConfigs {
-    private final int nodeId;
-    private final LogLevels levels;
-
-    LoggerConfigs(int nodeId, LogLevels levels) {
-        this.nodeId = nodeId;
-        this.levels = levels;
-    }
-
+record LoggerConfigs(int nodeId, LogLevels levels) {
     /**
      * Checks the resource name of a request for loggers.
      *

@@ -24,23 +24,13 @@ import org.jspecify.annotations.Nullable;
  * Metadata: everybody may find the brokers, but topics need Describe. If a request is for all topics, the others are
  * left out. A missing topic is created only for a client with Create on the cluster or on that topic. The response
  * tells what else the client may do, if it asks (KIP-430).
+ *
+ * @param createsTopics whether a request can create topics ({@code auto.create.topics.enable})
  */
-final class MetadataRule implements AccessRule<MetadataRequestData, MetadataResponseData> {
+record MetadataRule(TopicNames names, boolean createsTopics)
+        implements AccessRule<MetadataRequestData, MetadataResponseData> {
     private static final short FIRST_WITH_ALL_AS_NULL = 1;
     private static final short FIRST_BY_ID = 12;
-
-    private final TopicNames names;
-    private final boolean createsTopics;
-
-    /**
-     * Creates the rule of a broker.
-     *
-     * @param createsTopics whether a request can create topics ({@code auto.create.topics.enable})
-     */
-    MetadataRule(TopicNames names, boolean createsTopics) {
-        this.names = names;
-        this.createsTopics = createsTopics;
-    }
 
     @Override
     public AccessDecision<MetadataRequestData, MetadataResponseData> admit(

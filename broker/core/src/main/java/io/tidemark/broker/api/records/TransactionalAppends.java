@@ -14,20 +14,12 @@ import org.apache.kafka.common.protocol.Errors;
  * Verifies transactional batches before they are appended. The {@link TransactionVerification} adds the partition to
  * the transaction (KIP-890), or checks for older producers that they have added it themselves.
  */
-final class TransactionalAppends {
+record TransactionalAppends(Shard shard, TransactionVerification verification) {
     /** From this version on producers can abort a transaction after an error, and continue (KIP-890). */
     private static final short FIRST_WITH_ABORTABLE = 11;
 
     /** From this version on producers do not add partitions themselves. */
     private static final short FIRST_THAT_ADDS = 12;
-
-    private final Shard shard;
-    private final TransactionVerification verification;
-
-    TransactionalAppends(Shard shard, TransactionVerification verification) {
-        this.shard = shard;
-        this.verification = verification;
-    }
 
     /** The stage that verifies a transactional batch, or refuses it. */
     boolean verify(ClientWrite write) {

@@ -21,26 +21,14 @@ import java.util.function.Function;
  * take a while; later batches of the same producer and partition then wait behind the batch, and other producers go on.
  * Owned by the shard.
  */
-final class ValidatedAppends {
+record ValidatedAppends(SchemaValidation schemas, ScheduleValidation schedules, WaitingWrites waiting,
+        Clock clock) {
     private static final CompletableFuture<Optional<Invalid>> NOT_REFUSED = CompletableFuture
             .completedFuture(Optional.empty());
 
     /** What {@link #inspect} has found out about a batch; the last two as in {@link ScheduleVerdict}. */
     record BatchFindings(RecordChecks checks, CompletableFuture<Optional<Invalid>> refusal,
             Function<ByteBuffer, BatchValidation> completion) {}
-
-    private final SchemaValidation schemas;
-    private final ScheduleValidation schedules;
-    private final Clock clock;
-    private final WaitingWrites waiting;
-
-    ValidatedAppends(SchemaValidation schemas, ScheduleValidation schedules, WaitingWrites waiting,
-            Clock clock) {
-        this.schemas = schemas;
-        this.schedules = schedules;
-        this.waiting = waiting;
-        this.clock = clock;
-    }
 
     /** The stage that validates a batch. The write goes on when {@link #check} has the result. */
     boolean inspect(ClientWrite write) {

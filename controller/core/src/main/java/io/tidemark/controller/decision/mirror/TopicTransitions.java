@@ -46,15 +46,7 @@ import org.jspecify.annotations.Nullable;
  * Changes the states of a mirror's topics. Each partition that a change concerns gets a new leader epoch in the same
  * batch, so that a leader has one state for its whole epoch. Not thread-safe.
  */
-final class TopicTransitions {
-    private final MirrorBatch batch;
-    private final String mirror;
-
-    TopicTransitions(MirrorBatch batch, String mirror) {
-        this.batch = batch;
-        this.mirror = mirror;
-    }
-
+record TopicTransitions(MirrorBatch batch, String mirror) {
     /** Returns the records that store a state, and that skip the producer ids of earlier eras. */
     static List<MetadataRecord> records(ClusterImage image, MirroredTopicChanged state) {
         MetadataRecord changed = MetadataRecord.newBuilder().setMirroredTopicChanged(state).build();

@@ -7,21 +7,13 @@ import io.tidemark.common.metadata.image.TopicDelta;
 import io.tidemark.common.metadata.image.TopicImage;
 import java.util.stream.IntStream;
 
-/** Finds the new leaders that may lack acknowledged records: rows 5 and 6 of the elections in this package. */
-public final class UncleanElections {
-    private final ClusterDelta change;
-    private final NodeConfig config;
-
-    /**
-     * Looks in the change of one decision: several at once would hide who was in sync in between.
-     *
-     * @param config that of the controller that made the decision
-     */
-    public UncleanElections(ClusterDelta change, NodeConfig config) {
-        this.change = change;
-        this.config = config;
-    }
-
+/**
+ * Finds the new leaders that may lack acknowledged records: rows 5 and 6 of the elections in this package.
+ *
+ * @param change that of one decision: several at once would hide who was in sync in between
+ * @param config that of the controller that made the decision
+ */
+public record UncleanElections(ClusterDelta change, NodeConfig config) {
     /** Returns the partitions of a changed topic that got such a leader. */
     public IntStream of(TopicDelta topic) {
         return topic.changedPartitions().filter(number -> {

@@ -1,12 +1,27 @@
 package io.tidemark.broker.follow;
 
 import io.tidemark.broker.fetch.PipelineFields;
+import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.port.Shard;
+import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
+import io.tidemark.replication.partition.ReplicaFetching;
+import io.tidemark.replication.request.FetchPosition;
+import io.tidemark.replication.request.LeaderResponse;
+import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -14,6 +29,7 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +43,7 @@ final class LeaderFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderFetcher.class);
     private static final short VERSION = ApiKeys.FETCH.latestVersion(false);
     private static final short PING_VERSION = 0;
+    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     /** What a fetcher tells those of its shard. */
     interface Owner {
@@ -55,6 +72,24 @@ final class LeaderFetcher {
         void idle();
     }
 
+    /** A partition for which this fetcher fetches. */
+    private static final class Followed {
+        private final PartitionKey key;
+        private Partition partition;
+
+        /** The position in the last request; null after a failure. */
+        private @Nullable FetchPosition requested;
+
+        /** The number of the fetch that added it to the session in its leader epoch. Earlier responses are ignored. */
+        private long firstFetch;
+        private int failures;
+
+        Followed(PartitionKey key, Partition partition) {
+            this.key = key;
+            this.partition = partition;
+        }
+    }
+
     private final ShardFetchers.Context context;
     private final int leader;
     private final FetchLane lane;
@@ -63,8 +98,19 @@ final class LeaderFetcher {
     private final Owner owner;
     private final RoundTripTime roundTrip;
     private final FetchPipeline pipeline;
-    private final FollowedPartitions partitions;
     private final FollowerFetchSession session = new FollowerFetchSession();
+    private final Map<PartitionKey, Followed> followed = new LinkedHashMap<>();
+    /** The partitions that have a position to report. */
+    private final Set<PartitionKey> ready = new LinkedHashSet<>();
+    private final Set<PartitionKey> toForget = new LinkedHashSet<>();
+
+    /** Throttled partitions; all of them are retried when the first one is due. */
+    private final Set<PartitionKey> throttled = new LinkedHashSet<>();
+    private long resumeMs = Long.MAX_VALUE;
+
+    /** Whether the leader refuses this broker for lack of a right; logged once, until it no longer does. */
+    private boolean isRefused;
+
     private @Nullable RequestLink link;
     private Shard.Timer reportWait = () -> {};
     private long epochOfLink;
@@ -85,31 +131,56 @@ final class LeaderFetcher {
         roundTrip = new RoundTripTime(context.clock());
         sizer = new FetchSizer(settings, lane, roundTrip, context.clock());
         pipeline = new FetchPipeline(roundTrip, context.clock());
-        partitions = new FollowedPartitions(context, leader, lane, owner, session, pipeline,
-                this::sendSoon);
     }
 
     /** Whether it fetches for no partition. */
     boolean isIdle() {
-        return partitions.size() == 0;
+        return followed.isEmpty();
     }
 
     // ---- what to fetch
 
-    /** As {@link FollowedPartitions#ready}. */
+    /** Schedules a fetch for a partition that follows this leader and has a new position. */
     void ready(PartitionKey key, Partition partition) {
-        if (!isClosed)
-            partitions.ready(key, partition);
+        if (isClosed)
+            return;
+        Followed each = followed.computeIfAbsent(key, _ -> new Followed(key, partition));
+        each.partition = partition;
+        markReady(each);
     }
 
-    /** As {@link FollowedPartitions#forget}. */
+    private void markReady(Followed each) {
+        if (awaitsFlush(each))
+            return;
+        ready.add(each.key);
+        sendSoon();
+    }
+
+    /** A fetch without news would take the place in the pipeline that the end of the flush needs. */
+    private static boolean awaitsFlush(Followed each) {
+        ReplicaFetching fetching = each.partition.fetching();
+        return fetching.nextFetch() == null && Objects.equals(fetching.replicated(), each.requested)
+                && fetching.throttledMs() == 0;
+    }
+
+    /** Removes a partition because another fetcher has it now. */
     void forget(PartitionKey key) {
-        partitions.forget(key);
+        ready.remove(key);
+        throttled.remove(key);
+        if (followed.remove(key) != null)
+            toForget.add(key);
+        if (followed.isEmpty())
+            sendSoon();
     }
 
-    /** As {@link FollowedPartitions#checkLanes}. */
+    /** Has the next request hand over a topic's partitions that belong in another lane, also the idle ones. */
     void checkLanes(Uuid topicId) {
-        partitions.checkLanes(topicId);
+        followed.keySet().stream().filter(key -> key.topicId().equals(topicId)).forEach(ready::add);
+    }
+
+    private void drop(Followed gone) {
+        forget(gone.key);
+        owner.lost(gone.key);
     }
 
     // ---- requests
@@ -147,7 +218,7 @@ final class LeaderFetcher {
      * it would otherwise try to reach a dead broker for ever.
      */
     private void connectIfNeeded() {
-        partitions.dropLost();
+        followed.values().stream().filter(each -> !isFollowing(each.partition)).toList().forEach(this::drop);
         if (isIdle())
             rest();
         else
@@ -171,9 +242,9 @@ final class LeaderFetcher {
             return;
         }
         reportWait.cancel();
-        if (pipeline.awaitsReport() && !partitions.isAnyReady())
+        if (pipeline.awaitsReport() && ready.isEmpty())
             reportWait = context.shard().schedule(FetchPipeline.REPORT_WAIT_MS, this::sendSoon);
-        else if (pipeline.size() == 0 || partitions.isAnyReady() || pipeline.takeExtra())
+        else if (pipeline.size() == 0 || !ready.isEmpty() || pipeline.takeExtra())
             fetch(open, depth, memoryBytes);
         if (pipeline.wantsExtra())
             scheduleExtra();
@@ -209,7 +280,7 @@ final class LeaderFetcher {
 
     /** Sends a small request that makes the leader answer the only pending fetch at once. */
     private void nudge(RequestLink open) {
-        if (hasNudged || pipeline.size() > 1 || !partitions.isAnyReady() || !open.canSend())
+        if (hasNudged || pipeline.size() > 1 || ready.isEmpty() || !open.canSend())
             return;
         hasNudged = true;
         open.send(PING_VERSION, new ApiVersionsRequestData(), _ -> {
@@ -224,8 +295,135 @@ final class LeaderFetcher {
                 .setMaxWaitMs(now.maxWaitMs())
                 .setMinBytes(now.minBytes())
                 .setMaxBytes(now.maxBytes());
-        partitions.addChanges(request, now.maxPartitionBytes(), isPipelined);
+        addChanges(request, now.maxPartitionBytes(), isPipelined);
         return request;
+    }
+
+    // ---- the partitions of a request
+
+    /** Writes the session and its changes into the next request. */
+    private void addChanges(FetchRequestData request, int maxPartitionBytes, boolean isPipelined) {
+        if (session.isNew()) {
+            ready.addAll(followed.keySet());
+            toForget.clear();
+        }
+        // Each partition in the session would get one more response, far more in all than a slow disk has room for.
+        if (isAnyThrottled())
+            followed.keySet().stream().filter(this::isThrottled).forEach(ready::add);
+        Set<PartitionKey> returned = takeReturned();
+        session.begin(request, positions(isPipelined), toForget, maxPartitionBytes);
+        ready.clear();
+        toForget.clear();
+        if (ready.addAll(returned))
+            sendSoon();
+    }
+
+    private boolean isAnyThrottled() {
+        for (PartitionKey key : ready) {
+            if (session.contains(key) && isThrottled(key))
+                return true;
+        }
+        return false;
+    }
+
+    private boolean isThrottled(PartitionKey key) {
+        Followed each = followed.get(key);
+        return each != null && each.partition.fetching().throttledMs() > 0;
+    }
+
+    /**
+     * Removes from the ready partitions those that the leader must forget before this request can add them again. If
+     * they came back at the same position, the leader would not repeat offsets from a response that was ignored.
+     */
+    private Set<PartitionKey> takeReturned() {
+        Set<PartitionKey> returned = new LinkedHashSet<>();
+        for (PartitionKey key : toForget) {
+            if (session.contains(key) && ready.remove(key))
+                returned.add(key);
+        }
+        return returned;
+    }
+
+    private Map<PartitionKey, FetchPosition> positions(boolean isPipelined) {
+        Map<PartitionKey, FetchPosition> positions = new LinkedHashMap<>();
+        List<Followed> gone = new ArrayList<>();
+        List<Followed> changed = new ArrayList<>();
+        for (PartitionKey key : ready) {
+            Followed each = followed.get(key);
+            if (each == null)
+                continue;
+            FetchPosition next = each.partition.fetching().nextFetch();
+            boolean isSyncing = next == null;
+            if (isSyncing && isPipelined)
+                next = progressOf(each);
+            if (next != null && next.leader() == leader && owner.laneOf(key, each.partition) != lane) {
+                changed.add(each);
+            } else if (next != null && next.leader() == leader) {
+                long heldBackMs = each.partition.fetching().throttledMs();
+                if (heldBackMs > 0)
+                    suspend(each, heldBackMs);
+                else if (!isSyncing || !next.equals(each.requested))
+                    addPosition(each, next, positions);
+            } else if (!isFollowing(each.partition))
+                gone.add(each);
+        }
+        gone.forEach(this::drop);
+        changed.forEach(each -> {
+            forget(each.key);
+            owner.changedPace(each.partition);
+        });
+        return positions;
+    }
+
+    /**
+     * Returns the position of a partition whose flush is running, if the leader continues after the records that it has
+     * sent. In a new session or leader epoch it would begin at that position, so the flush must end first.
+     */
+    private @Nullable FetchPosition progressOf(Followed each) {
+        FetchPosition last = each.requested;
+        FetchPosition now = each.partition.fetching().replicated();
+        boolean continues = last != null && now != null && session.contains(each.key)
+                && now.leaderEpoch() == last.leaderEpoch() && now.fetchOffset() >= last.fetchOffset();
+        return continues ? now : null;
+    }
+
+    private void addPosition(Followed each, FetchPosition next, Map<PartitionKey, FetchPosition> positions) {
+        FetchPosition last = each.requested;
+        if (last == null || last.leaderEpoch() != next.leaderEpoch() || !session.contains(each.key))
+            each.firstFetch = pipeline.nextNumber();
+        each.requested = next;
+        positions.put(each.key, next);
+        toForget.remove(each.key);
+        throttled.remove(each.key);
+    }
+
+    /**
+     * Removes a throttled partition from the session, since the leader would otherwise continue to send its records.
+     */
+    private void suspend(Followed each, long ms) {
+        pipeline.pause();
+        toForget.add(each.key);
+        throttled.add(each.key);
+        long dueMs = context.clock().monotonicMs() + ms;
+        if (dueMs >= resumeMs)
+            return;
+        resumeMs = dueMs;
+        context.shard().schedule(ms, () -> resumeThrottled(dueMs));
+    }
+
+    private void resumeThrottled(long dueMs) {
+        if (dueMs != resumeMs)
+            return;
+        resumeMs = Long.MAX_VALUE;
+        ready.addAll(throttled);
+        throttled.clear();
+        if (!ready.isEmpty())
+            sendSoon();
+    }
+
+    private boolean isFollowing(Partition partition) {
+        PartitionRegistration known = partition.registration();
+        return !partition.isOffline() && known != null && known.leader() == leader;
     }
 
     // ---- responses
@@ -245,10 +443,112 @@ final class LeaderFetcher {
         if (session.isNew() && lane.mayPipeline())
             pipeline.enable();
         session.answered(response.sessionId());
-        int bytes = partitions.answered(fetch, response);
+        int bytes = applyAll(fetch, response);
         sizer.received(bytes);
         pipeline.received(fetch, bytes);
         sendSoon();
+    }
+
+    /** Passes a response to its partitions, and returns the size of the records that it had for them. */
+    private int applyAll(FetchPipeline.SentFetch fetch, FetchResponseData response) {
+        LongBuffer offsets = PipelineFields.offsets(response);
+        int bytes = 0;
+        for (FetchResponseData.FetchableTopicResponse topic : response.responses()) {
+            for (FetchResponseData.PartitionData each : topic.partitions()) {
+                long offset = offsets.hasRemaining() ? offsets.get() : -1;
+                Followed entry = followed.get(new PartitionKey(topic.topicId(), each.partitionIndex()));
+                if (entry == null || entry.requested == null || fetch.number() < entry.firstFetch)
+                    continue;
+                LeaderResponse piece = toLeaderResponse(each);
+                bytes += piece.records().remaining();
+                if (fetch.isPipelined())
+                    applyPipelined(entry, entry.requested.leaderEpoch(), offset, piece);
+                else
+                    apply(entry, entry.requested, piece);
+                int leaderShard = ShardHints.of(each);
+                if (leaderShard != ShardHints.NONE && entry.requested != null)
+                    owner.hinted(entry.partition, entry.requested.leaderEpoch(), leaderShard);
+            }
+        }
+        return bytes;
+    }
+
+    /**
+     * Applies a piece only if a plain fetch from the log's end would have got it. The log cannot check that, since
+     * compaction leaves gaps too. Otherwise the partition leaves the session, and so the leader forgets what it has sent.
+     */
+    private void applyPipelined(Followed entry, int leaderEpoch, long offset, LeaderResponse piece) {
+        FetchPosition end = entry.partition.fetching().writeStaged();
+        if (end == null || end.leaderEpoch() != leaderEpoch) {
+            failed(entry, piece.error());
+        } else if (end.fetchOffset() == offset) {
+            apply(entry, end, piece);
+        } else {
+            // In a log with many gaps this would happen after every piece.
+            if (piece.error() == Errors.NONE)
+                pipeline.pause();
+            failed(entry, piece.error());
+        }
+    }
+
+    private void apply(Followed entry, FetchPosition position, LeaderResponse leaderResponse) {
+        if (leaderResponse.records().hasRemaining() && entry.partition.awaitsDisk())
+            pipeline.awaitCommit(entry.partition.log().flushing().isSynced());
+        owner.received(entry.key, leaderResponse.records().remaining());
+        boolean goOn = entry.partition.fetching().fetched(position, leaderResponse);
+        boolean isStuck = goOn
+                && (leaderResponse.records().hasRemaining() || leaderResponse.diverging() != null)
+                && position.equals(entry.partition.fetching().nextFetch());
+        if (leaderResponse.error() != Errors.NONE || isStuck) {
+            failed(entry, leaderResponse.error());
+            return;
+        }
+        entry.failures = 0;
+        isRefused = false;
+        // A repeated position would end the wait of the next fetch, whose response would repeat it again.
+        if (goOn && pipeline.size() == 0)
+            ready.add(entry.key);
+    }
+
+    private static LeaderResponse toLeaderResponse(FetchResponseData.PartitionData data) {
+        FetchResponseData.EpochEndOffset diverging = data.divergingEpoch();
+        ByteBuffer records = data.records() instanceof MemoryRecords inMemory ? inMemory.buffer().duplicate()
+                : NOTHING;
+        return new LeaderResponse(Errors.forCode(data.errorCode()), data.highWatermark(),
+                data.logStartOffset(),
+                diverging.epoch() < 0 ? null
+                        : new EpochEndOffset(diverging.epoch(), diverging.endOffset()),
+                records);
+    }
+
+    /**
+     * Removes the partition from the session for a backoff time: with an erroneous partition in it, the leader would
+     * answer every fetch at once.
+     */
+    private void failed(Followed entry, Errors error) {
+        ready.remove(entry.key);
+        if (!isFollowing(entry.partition)) {
+            drop(entry);
+            return;
+        }
+        toForget.add(entry.key);
+        entry.failures++;
+        LOG.debug("Broker {} returned {} for {} at {}", leader, error, entry.partition, entry.requested);
+        entry.requested = null;
+        if (error == Errors.TOPIC_AUTHORIZATION_FAILED && !isRefused) {
+            isRefused = true;
+            LOG.error(
+                    "Broker {} denied replica fetches from this broker: grant the principal of this broker"
+                            + " ClusterAction on the cluster, or add it to super.users of all nodes",
+                    leader);
+        }
+        context.shard().schedule(context.settings().backoffMs(entry.failures), () -> retry(entry));
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private void retry(Followed entry) {
+        if (followed.get(entry.key) == entry)
+            markReady(entry);
     }
 
     // ---- the connection
@@ -316,7 +616,7 @@ final class LeaderFetcher {
 
     @Override
     public String toString() {
-        return "the fetcher of %d partitions in lane %s from broker %d".formatted(partitions.size(), lane,
+        return "the fetcher of %d partitions in lane %s from broker %d".formatted(followed.size(), lane,
                 leader);
     }
 }

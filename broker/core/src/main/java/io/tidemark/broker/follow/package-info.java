@@ -18,7 +18,7 @@
  * the connection.
  *
  * <p><b>Pipelined fetches.</b> A distant one has several in flight ({@link io.tidemark.broker.follow.FetchPipeline}), and
- * the leader continues each partition after what it has sent. {@link io.tidemark.broker.follow.FollowedPartitions}
+ * the leader continues each partition after what it has sent. {@link io.tidemark.broker.follow.LeaderFetcher}
  * applies a piece only if it begins at the end of the log. A near fetcher has two in flight while its followers sync,
  * which is the default: one brings more records, and the other reports the offset that is on disk.
  *

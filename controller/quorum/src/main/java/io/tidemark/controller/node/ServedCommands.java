@@ -53,12 +53,36 @@ public final class ServedCommands {
 
     /** Returns the commands of one controller. */
     public static CommandRegistry of(BrokerLifecycle lifecycle) {
-        CommandRegistry commandRegistry = new CommandRegistry();
-        addTopics(commandRegistry);
-        addPartitions(commandRegistry);
-        addClients(commandRegistry);
-        addTokens(commandRegistry);
-        return commandRegistry
+        return new CommandRegistry()
+                // topics
+                .decide(ApiKeys.CREATE_TOPICS, CreateTopicsRequestData.class, new CreateTopics())
+                .decide(ApiKeys.DELETE_TOPICS, DeleteTopicsRequestData.class, new DeleteTopics())
+                .decide(ApiKeys.CREATE_PARTITIONS, CreatePartitionsRequestData.class, new CreatePartitions())
+                // partitions
+                .decide(ApiKeys.ALTER_PARTITION, AlterPartitionRequestData.class, new AlterPartition())
+                .decide(ApiKeys.ASSIGN_REPLICAS_TO_DIRS, AssignReplicasToDirsRequestData.class,
+                        new AssignReplicasToDirs())
+                .decide(ApiKeys.ELECT_LEADERS, ElectLeadersRequestData.class, new ElectLeaders())
+                .decide(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, AlterPartitionReassignmentsRequestData.class,
+                        new AlterPartitionReassignments())
+                .decide(ApiKeys.LIST_PARTITION_REASSIGNMENTS, ListPartitionReassignmentsRequestData.class,
+                        (image, request, _) -> ControllerResult
+                                .withoutRecords(ListPartitionReassignments.answer(image, request)))
+                // clients
+                .decide(ApiKeys.ALTER_CLIENT_QUOTAS, AlterClientQuotasRequestData.class,
+                        new AlterClientQuotas())
+                .decide(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, AlterUserScramCredentialsRequestData.class,
+                        new AlterUserScramCredentials())
+                .decide(ApiKeys.CREATE_ACLS, CreateAclsRequestData.class, new CreateAcls())
+                .decide(ApiKeys.DELETE_ACLS, DeleteAclsRequestData.class, new DeleteAcls())
+                // delegation tokens
+                .decide(ApiKeys.CREATE_DELEGATION_TOKEN, CreateDelegationTokenRequestData.class,
+                        new CreateDelegationToken())
+                .decide(ApiKeys.RENEW_DELEGATION_TOKEN, RenewDelegationTokenRequestData.class,
+                        new RenewDelegationToken())
+                .decide(ApiKeys.EXPIRE_DELEGATION_TOKEN, ExpireDelegationTokenRequestData.class,
+                        new ExpireDelegationToken())
+                // the cluster and its brokers
                 .decide(ApiKeys.INCREMENTAL_ALTER_CONFIGS, IncrementalAlterConfigsRequestData.class,
                         new IncrementalAlterConfigs())
                 .decide(ApiKeys.ALTER_CONFIGS, AlterConfigsRequestData.class, new AlterConfigs())
@@ -70,41 +94,5 @@ public final class ServedCommands {
                 .serve(ApiKeys.BROKER_HEARTBEAT, BrokerHeartbeatRequestData.class, lifecycle::heartbeat)
                 .serve(ApiKeys.UNREGISTER_BROKER, UnregisterBrokerRequestData.class,
                         lifecycle::unregister);
-    }
-
-    private static void addTopics(CommandRegistry commandRegistry) {
-        commandRegistry.decide(ApiKeys.CREATE_TOPICS, CreateTopicsRequestData.class, new CreateTopics())
-                .decide(ApiKeys.DELETE_TOPICS, DeleteTopicsRequestData.class, new DeleteTopics())
-                .decide(ApiKeys.CREATE_PARTITIONS, CreatePartitionsRequestData.class, new CreatePartitions());
-    }
-
-    private static void addClients(CommandRegistry commandRegistry) {
-        commandRegistry.decide(ApiKeys.ALTER_CLIENT_QUOTAS, AlterClientQuotasRequestData.class,
-                new AlterClientQuotas())
-                .decide(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, AlterUserScramCredentialsRequestData.class,
-                        new AlterUserScramCredentials())
-                .decide(ApiKeys.CREATE_ACLS, CreateAclsRequestData.class, new CreateAcls())
-                .decide(ApiKeys.DELETE_ACLS, DeleteAclsRequestData.class, new DeleteAcls());
-    }
-
-    private static void addTokens(CommandRegistry commandRegistry) {
-        commandRegistry.decide(ApiKeys.CREATE_DELEGATION_TOKEN, CreateDelegationTokenRequestData.class,
-                new CreateDelegationToken())
-                .decide(ApiKeys.RENEW_DELEGATION_TOKEN, RenewDelegationTokenRequestData.class,
-                        new RenewDelegationToken())
-                .decide(ApiKeys.EXPIRE_DELEGATION_TOKEN, ExpireDelegationTokenRequestData.class,
-                        new ExpireDelegationToken());
-    }
-
-    private static void addPartitions(CommandRegistry commandRegistry) {
-        commandRegistry.decide(ApiKeys.ALTER_PARTITION, AlterPartitionRequestData.class, new AlterPartition())
-                .decide(ApiKeys.ASSIGN_REPLICAS_TO_DIRS, AssignReplicasToDirsRequestData.class,
-                        new AssignReplicasToDirs())
-                .decide(ApiKeys.ELECT_LEADERS, ElectLeadersRequestData.class, new ElectLeaders())
-                .decide(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, AlterPartitionReassignmentsRequestData.class,
-                        new AlterPartitionReassignments())
-                .decide(ApiKeys.LIST_PARTITION_REASSIGNMENTS, ListPartitionReassignmentsRequestData.class,
-                        (image, request, _) -> ControllerResult
-                                .withoutRecords(ListPartitionReassignments.answer(image, request)));
     }
 }

@@ -52,7 +52,7 @@ enum ProtocolBug {
     KIP_841_FENCED_BROKER_JOINS(optedOut(0).then(LAG).then(FENCING), "controller.decision.DecisionContext",
             Map.of(" && broker.canLead()", "", " && !broker.isFenced()", "")),
     KIP_903_BROKER_EPOCH_UNCHECKED(optedOut(1).then(LAG).then(POWER_FAILURE),
-            "controller.decision.partition.IsrProposals",
+            "controller.decision.partition.AlterPartition",
             Map.of("member.brokerEpoch() == ANY_EPOCH", "true")),
     KIP_966_COMMITS_BELOW_MINIMUM(optedOut(1).then(LAG),
             "the high watermark moves while too few replicas are in sync"),
@@ -72,7 +72,7 @@ enum ProtocolBug {
             "replication.isr.IsrNegotiation",
             Map.of("if (attempt.isUncertain) {", "if (false) {")),
     UNCHANGED_PROPOSAL_KEEPS_EPOCH(optedOut(1).then(LAG).then(LATE_PROPOSAL).then(FENCING),
-            "controller.decision.partition.IsrProposals",
+            "controller.decision.partition.AlterPartition",
             Map.of("records.add(record);", "change.record().ifPresent(records::add);")),
     DOUBT_IGNORES_EPOCH_END(optedOut(2).then(FENCING), "broker.api.records.InDoubtWrites",
             Map.of("&& log.divergingEpoch().endOffset() > success.lastOffset()", "")),
@@ -119,7 +119,7 @@ enum ProtocolBug {
     // Bugs of release 1.1.0 that the search has found.
 
     NEW_ISR_WITH_OLD_MINIMUM(optedOut(1).withMinInsync(1).then(LAG).then(MIN_INSYNC_CHANGE),
-            "controller.decision.partition.IsrProposals",
+            "controller.decision.partition.AlterPartition",
             Map.of("if (!change.state().elr().isEmpty())", "if (false)")),
     ACCEPTED_PROPOSAL_DROPPED(
             optedOut(1).withReplicas(List.of(1, 2), List.of(List.of(1, 3))).then(REASSIGNMENT),

@@ -63,7 +63,7 @@ public final class ClusterMutations {
                     "else if (produce.requiredOffset() <= local.log().highWatermark())",
                     "else if (true)"),
             new Mutation("an ISR change is accepted without a check of the partition epoch", SeedRunner.class,
-                    0, "io.tidemark.controller.decision.partition.IsrProposals",
+                    0, "io.tidemark.controller.decision.partition.AlterPartition",
                     "return proposal.partitionEpoch() < was.partitionEpoch()", "return false"),
             new Mutation("a fenced leader goes on to serve writes", SeedRunner.class, 41,
                     PARTITION + "CurrentRole", "boolean leads = next.isLedBy(context.brokerId());",

@@ -475,7 +475,8 @@ final class LeaderFetcher {
 
     /**
      * Applies a piece only if a plain fetch from the log's end would have got it. The log cannot check that, since
-     * compaction leaves gaps too. Otherwise the partition leaves the session, and so the leader forgets what it has sent.
+     * compaction leaves gaps too. Otherwise the partition leaves the session, and so the leader forgets what it has
+     * sent.
      */
     private void applyPipelined(Followed entry, int leaderEpoch, long offset, LeaderResponse piece) {
         FetchPosition end = entry.partition.fetching().writeStaged();

@@ -86,8 +86,8 @@ final class QuorumCommands {
     }
 
     /**
-     * Sends a hello to a node that is about to become a voter, over a connection of its own. Confined to the controller's
-     * shard.
+     * Sends a hello to a node that is about to become a voter, over a connection of its own. Confined to the
+     * controller's shard.
      */
     private static final class VoterInquiry implements VoterChanges.HelloSender {
         private static final int TIMEOUT_MS = 2_000;

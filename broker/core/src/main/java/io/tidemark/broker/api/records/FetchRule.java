@@ -164,8 +164,8 @@ final class FetchRule implements AccessRule<FetchRequestData, FetchResponseData>
     }
 
     /**
-     * The authorizers by which the fetch sessions of one connection were permitted. Safe on any thread, since rules may run
-     * on those of a plug-in.
+     * The authorizers by which the fetch sessions of one connection were permitted. Safe on any thread, since rules may
+     * run on those of a plug-in.
      */
     private static final class SessionPermits {
         /** By session id, oldest first; copied on write. A session without an entry is ended at its next fetch. */

@@ -149,8 +149,8 @@ public final class AlterPartition
         }
 
         /**
-         * Returns the proposed ISR, from either of the two fields that may contain it; null if it is not a valid ISR of the
-         * partition.
+         * Returns the proposed ISR, from either of the two fields that may contain it; null if it is not a valid ISR
+         * of the partition.
          */
         private static @Nullable BrokerIds isr(PartitionImage was,
                 AlterPartitionRequestData.PartitionData proposal) {
@@ -174,7 +174,8 @@ public final class AlterPartition
             records.add(record);
             if (change.state().leader() != sender)
                 return refused(proposal, Errors.NEW_LEADER_ELECTED);
-            // Only the image has the min.insync.replicas by which they are eligible. By an older one the leader might commit.
+            // Only the image has the min.insync.replicas by which they are eligible. By an older one the leader might
+            // commit.
             if (!change.state().elr().isEmpty())
                 return refused(proposal, Errors.INVALID_UPDATE_VERSION);
             PartitionChanged event = record.getPartitionChanged();

@@ -15,19 +15,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 
-/** Asks the leaders of partitions for the ends of their logs, for one request. Thread-safe. */
-public final class EndOffsets {
-    private final Shard shard;
-    private final Peers peers;
-    private final Supplier<ClusterImage> images;
-
-    /** @param shard owns the queries while they run */
-    public EndOffsets(Shard shard, Peers peers, Supplier<ClusterImage> images) {
-        this.shard = shard;
-        this.peers = peers;
-        this.images = images;
-    }
-
+/**
+ * Asks the leaders of partitions for the ends of their logs, for one request. Thread-safe.
+ *
+ * @param shard owns the queries while they run
+ */
+public record EndOffsets(Shard shard, Peers peers, Supplier<ClusterImage> images) {
     /**
      * Finds the high watermarks of partitions; those whose leader does not answer are left out.
      *
@@ -46,17 +39,14 @@ public final class EndOffsets {
 
     private <T> void find(Map<TopicIdPartition, Long> offsets, Function<PartitionEnds, T> result,
             Consumer<Map<TopicIdPartition, T>> callback) {
-        shard.dispatch(() -> ask(offsets, result, callback), () -> callback.accept(Map.of()));
-    }
-
-    private <T> void ask(Map<TopicIdPartition, Long> offsets, Function<PartitionEnds, T> result,
-            Consumer<Map<TopicIdPartition, T>> callback) {
-        Map<TopicIdPartition, NavigableSet<Long>> wanted = new LinkedHashMap<>();
-        offsets.forEach((each, offset) -> wanted.put(each, new TreeSet<>(List.of(offset))));
-        LeaderQueries.run(shard, peers, images.get(), wanted, _ -> Map.of(), false, results -> {
-            Map<TopicIdPartition, T> found = new HashMap<>();
-            results.forEach((each, ends) -> found.put(each, result.apply(ends)));
-            callback.accept(found);
-        });
+        shard.dispatch(() -> {
+            Map<TopicIdPartition, NavigableSet<Long>> wanted = new LinkedHashMap<>();
+            offsets.forEach((partition, offset) -> wanted.put(partition, new TreeSet<>(List.of(offset))));
+            LeaderQueries.run(shard, peers, images.get(), wanted, _ -> Map.of(), false, results -> {
+                Map<TopicIdPartition, T> found = new HashMap<>();
+                results.forEach((partition, ends) -> found.put(partition, result.apply(ends)));
+                callback.accept(found);
+            });
+        }, () -> callback.accept(Map.of()));
     }
 }

@@ -1,10 +1,12 @@
 package io.tidemark.broker.group.lag;
 
 import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.group.lag.ShardRecordSearch.Search;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.metrics.ReplicaReadings;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
+import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -37,7 +39,7 @@ public final class GroupLag implements MetricSource {
     private final GroupCoordinators coordinators;
     private final MetadataCache images;
     private final ReplicaReadings readings;
-    private final RecordSearches searches;
+    private final ReplicaHost replicas;
     private final RemotePartitions others;
     private final Clock clock;
 
@@ -50,7 +52,7 @@ public final class GroupLag implements MetricSource {
         this.coordinators = coordinators;
         this.images = images;
         this.readings = readings;
-        searches = new RecordSearches(replicas);
+        this.replicas = replicas;
         this.others = others;
         this.clock = clock;
     }
@@ -90,7 +92,7 @@ public final class GroupLag implements MetricSource {
     private void setEnds(Collection<PartitionOffsets> partitions, ReplicaEnds local, ClusterImage image)
             throws InterruptedException {
         Map<TopicIdPartition, NavigableSet<Long>> remote = new HashMap<>();
-        List<RecordSearches.Search> wanted = new ArrayList<>();
+        List<Search> wanted = new ArrayList<>();
         for (PartitionOffsets each : partitions) {
             PartitionEnds ends = local.get(each.partition().topicId(), each.partition().partition());
             if (ends != null && isBehindLocalLog(each, ends)) {
@@ -102,7 +104,7 @@ public final class GroupLag implements MetricSource {
                 remote.put(each.partition(), each.offsets());
             }
         }
-        Map<TopicPartition, List<NextRecordTime>> found = searches.run(wanted);
+        Map<TopicPartition, List<NextRecordTime>> found = search(wanted);
         Map<TopicPartition, PartitionEnds> told = others.newest(remote);
         Map<TopicPartition, PartitionEnds> newest = new HashMap<>();
         for (PartitionOffsets each : partitions) {
@@ -125,14 +127,30 @@ public final class GroupLag implements MetricSource {
     }
 
     /** Adds searches for the times that are not known from the last page. */
-    private static void addSearches(PartitionOffsets partition, List<RecordSearches.Search> wanted) {
+    private static void addSearches(PartitionOffsets partition, List<Search> wanted) {
         PartitionEnds ends = Objects.requireNonNull(partition.ends());
         for (long offset : partition.offsets()) {
             OptionalLong from = ends.searchFrom(offset);
             if (from.isPresent() && wanted.size() < MAX_SEARCHES)
-                wanted.add(new RecordSearches.Search(partition.partition(), from.getAsLong(),
+                wanted.add(new Search(partition.partition(), from.getAsLong(),
                         ends.lastStableOffset()));
         }
+    }
+
+    /** Searches this broker's replicas, each on its shard; one that is damaged or offline has no results. */
+    private Map<TopicPartition, List<NextRecordTime>> search(Collection<Search> searches) throws InterruptedException {
+        Map<ShardReplicas, List<Search>> byShard = new HashMap<>();
+        for (Search each : searches)
+            byShard.computeIfAbsent(replicas.of(each.partition().topicPartition()), _ -> new ArrayList<>())
+                    .add(each);
+        Map<ShardReplicas, CompletableFuture<Map<Search, NextRecordTime>>> results = new HashMap<>();
+        byShard.forEach((on, ofShard) -> on.shard().execute(new ShardRecordSearch(on, ofShard,
+                results.computeIfAbsent(on, _ -> new CompletableFuture<>())::complete)::run));
+        Map<TopicPartition, List<NextRecordTime>> times = new HashMap<>();
+        for (var each : results.entrySet())
+            SourceWaits.await(each.getValue(), each.getKey().shard()).forEach((search, time) -> times
+                    .computeIfAbsent(search.partition().topicPartition(), _ -> new ArrayList<>()).add(time));
+        return times;
     }
 
     private void addPartitions(MetricPage page, ClusterImage image, ReplicaEnds ends) {

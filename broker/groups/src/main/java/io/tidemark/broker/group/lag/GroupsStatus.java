@@ -3,6 +3,7 @@ package io.tidemark.broker.group.lag;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.group.lag.ShardRecordSearch.Search;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredShareGroup;
 import io.tidemark.broker.operation.NodeOperation;
@@ -126,7 +127,7 @@ public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
     }
 
     private void search(ShardReplicas shard, List<UnreadRange> ranges, Consumer<List<UnreadRange>> done) {
-        Map<RecordSearches.Search, UnreadRange> searches = new LinkedHashMap<>();
+        Map<Search, UnreadRange> searches = new LinkedHashMap<>();
         for (UnreadRange range : ranges)
             searchOf(shard, range).ifPresent(search -> searches.put(search, range));
         new ShardRecordSearch(shard, searches.keySet(), found -> done.accept(searches.entrySet().stream()
@@ -134,7 +135,7 @@ public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
                 .run();
     }
 
-    private Optional<RecordSearches.Search> searchOf(ShardReplicas shard, UnreadRange range) {
+    private Optional<Search> searchOf(ShardReplicas shard, UnreadRange range) {
         TopicImage topic = broker.images().get().topics().topic(range.getTopic());
         if (topic == null
                 || !(shard.find(new TopicIdPartition(topic.id(), range.getPartition(),
@@ -142,7 +143,7 @@ public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
                 || range.getFrom() < partition.log().logStartOffset() || range.getFrom() >= range.getTo()
                 || range.getTo() > partition.log().highWatermark())
             return Optional.empty();
-        return Optional.of(new RecordSearches.Search(partition.id(), range.getFrom(), range.getTo()));
+        return Optional.of(new Search(partition.id(), range.getFrom(), range.getTo()));
     }
 
     private static Optional<UnreadRange> withTime(UnreadRange range, @Nullable NextRecordTime found) {

@@ -45,15 +45,11 @@ final class PartitionSeries {
                 "1 if a replica of the partition is not in sync, else 0.", LABELS);
     }
 
-    /** Adds a partition if this broker reports it. Its ends are null if they are not ends. */
+    /** Adds a partition if this broker reports it. Its ends are null if they are not known. */
     void add(TopicImage topic, int number, @Nullable PartitionEnds ends) {
         PartitionImage partition = topic.partitions().get(number);
-        if (partition.hasLeader() ? partition.leader() == brokerId : reportsLeaderless)
-            add(topic, number, partition, ends);
-    }
-
-    private void add(TopicImage topic, int number, PartitionImage partition,
-            @Nullable PartitionEnds ends) {
+        if (partition.hasLeader() ? partition.leader() != brokerId : !reportsLeaderless)
+            return;
         String[] labels = {topic.name(), Integer.toString(number)};
         if (number == 0)
             partitions.add(topic.partitions().size(), topic.name());

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
+import org.apache.kafka.common.TopicIdPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,15 +37,22 @@ final class ShardRecordSearch {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShardRecordSearch.class);
 
+    /**
+     * A search for the next record of a group.
+     *
+     * @param upTo the offset from which on the group may not read
+     */
+    record Search(TopicIdPartition partition, long from, long upTo) {}
+
     private final ShardReplicas replicas;
-    private final Consumer<Map<RecordSearches.Search, NextRecordTime>> onDone;
-    private final Queue<RecordSearches.Search> left;
-    private final List<RecordSearches.Search> loading = new ArrayList<>();
-    private final Map<RecordSearches.Search, NextRecordTime> found = new LinkedHashMap<>();
+    private final Consumer<Map<Search, NextRecordTime>> onDone;
+    private final Queue<Search> left;
+    private final List<Search> loading = new ArrayList<>();
+    private final Map<Search, NextRecordTime> found = new LinkedHashMap<>();
     private int repeats;
 
-    ShardRecordSearch(ShardReplicas replicas, Collection<RecordSearches.Search> searches,
-            Consumer<Map<RecordSearches.Search, NextRecordTime>> onDone) {
+    ShardRecordSearch(ShardReplicas replicas, Collection<Search> searches,
+            Consumer<Map<Search, NextRecordTime>> onDone) {
         this.replicas = replicas;
         this.left = new ArrayDeque<>(searches);
         this.onDone = onDone;
@@ -63,7 +71,7 @@ final class ShardRecordSearch {
         }
     }
 
-    private void search(RecordSearches.Search search) {
+    private void search(Search search) {
         if (!(replicas.find(search.partition()) instanceof PartitionLookup.Hosted(Partition partition))
                 || partition.isOffline() || partition.isLogHeld() || partition.log().isOffline())
             return;

@@ -3,6 +3,7 @@ package io.tidemark.broker.group.state;
 import io.tidemark.broker.coordinator.FieldReader;
 import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.group.state.ConsumerGroupRecord.TargetEpoch;
+import io.tidemark.broker.group.state.MemberAssignment.Phase;
 import io.tidemark.broker.group.state.StreamsGroupRecord.MemberTasksChanged;
 import io.tidemark.broker.group.state.StreamsGroupRecord.StreamsEpoch;
 import io.tidemark.broker.group.state.StreamsGroupRecord.StreamsEpochChanged;
@@ -10,9 +11,20 @@ import io.tidemark.broker.group.state.StreamsGroupRecord.StreamsMemberChanged;
 import io.tidemark.broker.group.state.StreamsGroupRecord.TargetTasksChanged;
 import io.tidemark.broker.group.state.StreamsGroupRecord.TargetTasksCompleted;
 import io.tidemark.broker.group.state.StreamsGroupRecord.TopologyChanged;
+import io.tidemark.broker.group.topology.InternalTopic;
+import io.tidemark.broker.group.topology.StreamsTopology;
+import io.tidemark.broker.group.topology.Subtopology;
+import io.tidemark.broker.group.topology.TaskId;
+import io.tidemark.broker.group.topology.TaskRole;
+import io.tidemark.broker.group.topology.Tasks;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +37,24 @@ import org.jspecify.annotations.Nullable;
  *  19  StreamsGroupMemberMetadata            instance, rack (or null)   client id   host   rebalance timeout (int32)
  *                                            topology epoch (int32)   process id   endpoint or null   client tags
  *  20  StreamsGroupTargetAssignmentMetadata  epoch (int32)   tag 0: timestamp (int64)
- *  21  StreamsGroupTargetAssignmentMember    active, standby, warm-up tasks; see {@link TasksFormat}
+ *  21  StreamsGroupTargetAssignmentMember    active, standby, warm-up tasks
  *  22  StreamsGroupCurrentMemberAssignment   epoch, previous epoch (int32)   state (int8)   tasks, revoked tasks
- *  23  StreamsGroupTopology                  see {@link TopologyFormat}
+ *  23  StreamsGroupTopology                  see below
+ * </pre>
+ *
+ * Tasks have one list for each role, of subtopologies with their partitions:
+ *
+ * <pre>
+ *   subtopology id   partitions (int32)   tag 0: for active tasks that a member has, an epoch for each partition
+ * </pre>
+ *
+ * The topology of an application is:
+ *
+ * <pre>
+ *   epoch (int32)   subtopologies, each: id   source topics   regular expressions, which are never used
+ *                                        changelog topics   repartition topics that it writes, and that it reads
+ *                                        copartition groups: places in these lists (int16)
+ *   an internal topic: name   partitions (int32)   replication factor (int16)   configs
  * </pre>
  */
 final class StreamsGroupFormat {
@@ -41,6 +68,9 @@ final class StreamsGroupFormat {
     private static final int VALIDATED_TAG = 0;
     private static final int CONFIGS_TAG = 1;
     private static final int NOT_VALIDATED = -1;
+
+    /** The number of {@link Phase#STABLE}; the others follow. */
+    private static final int FIRST_PHASE = 1;
     /** Precedes a structure that may be null. */
     private static final byte PRESENT = 1;
     private static final byte ABSENT = -1;
@@ -72,11 +102,11 @@ final class StreamsGroupFormat {
             case TargetTasksCompleted completed -> completed.value() == null ? null
                     : fields.int32(completed.value().epoch()).taggedInt64(completed.value().timestampMs());
             case TargetTasksChanged changed ->
-                changed.value() == null ? null : TasksFormat.write(fields, changed.value()).varint(0);
+                changed.value() == null ? null : write(fields, changed.value()).varint(0);
             case MemberTasksChanged changed ->
-                changed.value() == null ? null : TasksFormat.write(fields, changed.value());
+                changed.value() == null ? null : write(fields, changed.value());
             case TopologyChanged changed ->
-                changed.value() == null ? null : TopologyFormat.write(fields, changed.value());
+                changed.value() == null ? null : write(fields, changed.value());
         };
         return written == null ? null : written.written();
     }
@@ -106,7 +136,7 @@ final class StreamsGroupFormat {
     }
 
     /** Writes keys with their values. */
-    static FieldWriter write(FieldWriter fields, SortedMap<String, String> entries) {
+    private static FieldWriter write(FieldWriter fields, SortedMap<String, String> entries) {
         fields.varint(entries.size() + 1);
         entries.forEach((key, value) -> fields.compactString(key).compactString(value).varint(0));
         return fields;
@@ -126,11 +156,11 @@ final class StreamsGroupFormat {
             case TARGET_EPOCH -> new TargetTasksCompleted(key.string(),
                     fields == null ? null : new TargetEpoch(fields.int32(), fields.taggedInt64()));
             case TARGET -> new TargetTasksChanged(key.string(), key.string(),
-                    fields == null ? null : TasksFormat.readTasks(fields));
+                    fields == null ? null : readTasks(fields));
             case TASKS -> new MemberTasksChanged(key.string(), key.string(),
-                    fields == null ? null : TasksFormat.readMemberTasks(fields));
+                    fields == null ? null : readMemberTasks(fields));
             case TOPOLOGY -> new TopologyChanged(key.string(),
-                    fields == null ? null : TopologyFormat.read(fields));
+                    fields == null ? null : readTopology(fields));
             default -> null;
         };
     }
@@ -167,12 +197,153 @@ final class StreamsGroupFormat {
         return endpoint;
     }
 
-    static SortedMap<String, String> readEntries(FieldReader fields) {
+    private static SortedMap<String, String> readEntries(FieldReader fields) {
         SortedMap<String, String> entries = new TreeMap<>();
         for (int left = fields.nullableCompactCount(); left > 0; left--) {
             entries.put(fields.compactString(), fields.compactString());
             fields.skipTaggedFields();
         }
         return entries;
+    }
+
+    // ---- tasks
+
+    private static FieldWriter write(FieldWriter fields, Tasks tasks) {
+        for (TaskRole role : TaskRole.values())
+            write(fields, tasks, role, null);
+        return fields;
+    }
+
+    private static FieldWriter write(FieldWriter fields, MemberTasks tasks) {
+        fields.int32(tasks.epoch()).int32(tasks.previousEpoch())
+                .int8(FIRST_PHASE + tasks.phase().number());
+        for (Tasks each : List.of(tasks.assigned(), tasks.revoking())) {
+            for (TaskRole role : TaskRole.values())
+                write(fields, each, role, role == TaskRole.ACTIVE ? tasks.activeSince() : null);
+        }
+        return fields.varint(0);
+    }
+
+    private static void write(FieldWriter fields, Tasks tasks, TaskRole role,
+            @Nullable Map<TaskId, Integer> since) {
+        SortedMap<String, List<Integer>> partitions = tasks.bySubtopology(role);
+        fields.varint(partitions.size() + 1);
+        partitions.forEach((subtopologyId, numbers) -> {
+            fields.compactString(subtopologyId).compactInt32s(numbers);
+            if (since == null)
+                fields.varint(0);
+            else
+                PartitionsFormat.writeEpochs(fields, numbers.stream()
+                        .map(each -> since.getOrDefault(new TaskId(subtopologyId, each), 0)).toList());
+        });
+    }
+
+    private static Tasks readTasks(FieldReader fields) {
+        Tasks tasks = readTasks(fields, 0, new TreeMap<>());
+        fields.skipTaggedFields();
+        return tasks;
+    }
+
+    private static MemberTasks readMemberTasks(FieldReader fields) {
+        int epoch = fields.int32();
+        int previousEpoch = fields.int32();
+        Phase phase = Phase.of((byte) (fields.int8() - FIRST_PHASE));
+        SortedMap<TaskId, Integer> since = new TreeMap<>();
+        return new MemberTasks(epoch, previousEpoch, phase, readTasks(fields, epoch, since),
+                readTasks(fields, epoch, since), since);
+    }
+
+    /**
+     * Reads the lists of all roles.
+     *
+     * @param defaultEpoch of active tasks if the record has none for each
+     * @param since gets the epochs of the active tasks
+     */
+    private static Tasks readTasks(FieldReader fields, int defaultEpoch, Map<TaskId, Integer> since) {
+        SortedMap<TaskId, TaskRole> roles = new TreeMap<>();
+        for (TaskRole role : TaskRole.values()) {
+            for (int left = fields.compactCount(); left > 0; left--) {
+                String subtopologyId = fields.compactString();
+                List<Integer> numbers = PartitionsFormat.readNumbers(fields);
+                List<Integer> epochs = PartitionsFormat.readEpochs(fields);
+                for (int i = 0; i < numbers.size(); i++) {
+                    TaskId task = new TaskId(subtopologyId, numbers.get(i));
+                    roles.put(task, role);
+                    if (role == TaskRole.ACTIVE)
+                        since.put(task, i < epochs.size() ? epochs.get(i) : defaultEpoch);
+                }
+            }
+        }
+        return new Tasks(roles);
+    }
+
+    // ---- the topology
+
+    private static FieldWriter write(FieldWriter fields, StreamsTopology topology) {
+        return fields.int32(topology.epoch())
+                .compactArray(topology.subtopologies(), each -> write(fields, each))
+                .varint(0);
+    }
+
+    private static void write(FieldWriter fields, Subtopology subtopology) {
+        fields.compactString(subtopology.id()).compactStrings(subtopology.sourceTopics())
+                .varint(1);
+        write(fields, subtopology.changelogs());
+        fields.compactStrings(subtopology.repartitionSinks());
+        write(fields, subtopology.repartitionSources());
+        List<String> repartitionSources = subtopology.repartitionSources().stream().map(InternalTopic::name)
+                .toList();
+        fields.varint(subtopology.copartitionGroups().size() + 1);
+        for (Set<String> group : subtopology.copartitionGroups()) {
+            writePlaces(fields, subtopology.sourceTopics(), group);
+            fields.varint(1);
+            writePlaces(fields, repartitionSources, group);
+            fields.varint(0);
+        }
+        fields.varint(0);
+    }
+
+    private static void write(FieldWriter fields, List<InternalTopic> topics) {
+        fields.varint(topics.size() + 1);
+        for (InternalTopic each : topics) {
+            fields.compactString(each.name()).int32(each.partitions()).int16(each.replicationFactor());
+            write(fields, each.configs()).varint(0);
+        }
+    }
+
+    private static void writePlaces(FieldWriter fields, List<String> topics, Set<String> group) {
+        List<Integer> places = new ArrayList<>();
+        for (int i = 0; i < topics.size(); i++) {
+            if (group.contains(topics.get(i)))
+                places.add(i);
+        }
+        fields.compactArray(places, fields::int16);
+    }
+
+    private static StreamsTopology readTopology(FieldReader fields) {
+        return new StreamsTopology(fields.int32(), fields.structures(() -> readSubtopology(fields)));
+    }
+
+    private static Subtopology readSubtopology(FieldReader fields) {
+        String id = fields.compactString();
+        List<String> sources = fields.compactArray(fields::compactString);
+        fields.compactArray(fields::compactString);
+        List<InternalTopic> changelogs = fields.structures(() -> readTopic(fields));
+        List<String> sinks = fields.compactArray(fields::compactString);
+        List<InternalTopic> repartitionSources = fields.structures(() -> readTopic(fields));
+        List<Set<String>> groups = fields.structures(() -> {
+            Set<String> group = new TreeSet<>();
+            fields.compactArray(fields::int16).forEach(each -> group.add(sources.get(each)));
+            fields.compactArray(fields::int16);
+            fields.compactArray(fields::int16)
+                    .forEach(each -> group.add(repartitionSources.get(each).name()));
+            return group;
+        });
+        return new Subtopology(id, sources, repartitionSources, sinks, changelogs, groups);
+    }
+
+    private static InternalTopic readTopic(FieldReader fields) {
+        return new InternalTopic(fields.compactString(), fields.int32(), fields.int16(),
+                readEntries(fields));
     }
 }

@@ -4,20 +4,28 @@ import io.tidemark.broker.group.assignor.StateOffsets;
 import io.tidemark.broker.group.consumer.SubscribedPartitions;
 import io.tidemark.broker.group.member.MemberReports;
 import io.tidemark.broker.group.state.StoredStreamsGroup;
+import io.tidemark.broker.group.state.StreamsMember;
 import io.tidemark.broker.group.topology.StreamsTopology;
+import io.tidemark.broker.group.topology.Subtopology;
 import io.tidemark.broker.group.topology.TaskId;
+import io.tidemark.broker.group.topology.TaskRole;
 import io.tidemark.broker.group.topology.Tasks;
 import io.tidemark.broker.group.topology.TopologyPlan;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicsImage;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.Endpoint;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.EndpointToPartitions;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /** What the coordinator knows of a group with members besides the log and their sessions. */
@@ -34,8 +42,48 @@ final class LiveApplication {
         }
     }
 
-    /** The endpoints of the members of a group as it was at some time, and their {@link EndpointPartitions#epoch}. */
+    /**
+     * Which member answers queries for which partitions, so that applications can send their users there.
+     *
+     * @param epoch changes with the endpoints and their partitions; 0 without endpoints. Clients send the last one that
+     *     they know. It follows from the log, so that a new coordinator returns the same one
+     */
     record Endpoints(StoredStreamsGroup group, TopologyPlan plan, List<EndpointToPartitions> all, int epoch) {
+        /** Lists the endpoints of all members that have one, with the partitions that their tasks read. */
+        private static Endpoints of(StoredStreamsGroup group, TopologyPlan plan) {
+            List<EndpointToPartitions> all = new ArrayList<>();
+            group.members().forEach((memberId, member) -> {
+                StreamsMember.Endpoint endpoint = member.endpoint();
+                Tasks tasks = group.tasks(memberId).assigned();
+                if (endpoint != null)
+                    all.add(new EndpointToPartitions()
+                            .setUserEndpoint(new Endpoint().setHost(endpoint.host()).setPort(endpoint.port()))
+                            .setActivePartitions(partitions(plan, tasks, TaskRole.ACTIVE))
+                            .setStandbyPartitions(partitions(plan, tasks, TaskRole.STANDBY, TaskRole.WARMUP)));
+            });
+            int epoch = all.isEmpty() ? 0 : Math.max(1, all.hashCode() & Integer.MAX_VALUE);
+            return new Endpoints(group, plan, all, epoch);
+        }
+
+        private static List<TopicPartition> partitions(TopologyPlan plan, Tasks tasks, TaskRole... roles) {
+            SortedMap<String, List<Integer>> partitions = new TreeMap<>();
+            for (TaskRole role : roles) {
+                SortedMap<String, List<Integer>> numbers = tasks.bySubtopology(role);
+                for (Subtopology each : plan.topology().subtopologies()) {
+                    for (String topic : each.inputs()) {
+                        List<Integer> read = numbers.getOrDefault(each.id(), List.of()).stream()
+                                .filter(number -> number < plan.partitions().getOrDefault(topic, 0)).toList();
+                        if (!read.isEmpty())
+                            partitions.computeIfAbsent(topic, _ -> new ArrayList<>()).addAll(read);
+                    }
+                }
+            }
+            List<TopicPartition> all = new ArrayList<>();
+            partitions.forEach((topic, numbers) -> all
+                    .add(new TopicPartition().setTopic(topic).setPartitions(numbers.stream().sorted().toList())));
+            return all;
+        }
+
         @SuppressWarnings("ReferenceEquality") // Unchanged ones are the same objects.
         private boolean areOf(StoredStreamsGroup newest, TopologyPlan newestPlan) {
             return group == newest && plan == newestPlan;
@@ -67,15 +115,11 @@ final class LiveApplication {
         return planned == null || planned.plan().topology().reader(topic) != null;
     }
 
-    /** Returns the endpoints of the members; see {@link EndpointPartitions}. */
+    /** Returns the endpoints of the members. They are only listed again when the group or its plan has changed. */
     Endpoints endpoints(StoredStreamsGroup group, TopologyPlan plan) {
-        Endpoints last = endpoints;
-        if (last != null && last.areOf(group, plan))
-            return last;
-        List<EndpointToPartitions> all = EndpointPartitions.of(group, plan);
-        Endpoints next = new Endpoints(group, plan, all, EndpointPartitions.epoch(all));
-        endpoints = next;
-        return next;
+        if (endpoints == null || !endpoints.areOf(group, plan))
+            endpoints = Endpoints.of(group, plan);
+        return endpoints;
     }
 
     MemberReports<Tasks> reports() {

@@ -32,17 +32,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Handles StreamsGroupDescribe, and lists streams groups. */
-final class StreamsDescriptions {
-    private final MetadataCache metadata;
-    private final StreamsConfigs configs;
-    private final StreamsSessions sessions;
-
-    StreamsDescriptions(MetadataCache metadata, StreamsConfigs configs, StreamsSessions sessions) {
-        this.metadata = metadata;
-        this.configs = configs;
-        this.sessions = sessions;
-    }
-
+record StreamsDescriptions(MetadataCache metadata, StreamsConfigs configs, StreamsSessions sessions) {
     DescribedGroup describe(String groupId, CoordinatorStep<GroupsState, GroupRecord> step) {
         DescribedGroup described = new DescribedGroup().setGroupId(groupId);
         StoredStreamsGroup group = step.committed().streamsGroup(groupId);

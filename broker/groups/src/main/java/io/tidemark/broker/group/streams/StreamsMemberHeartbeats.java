@@ -1,6 +1,7 @@
 package io.tidemark.broker.group.streams;
 
 import io.tidemark.broker.coordinator.CoordinatorStep;
+import io.tidemark.broker.coordinator.config.GroupConfigs;
 import io.tidemark.broker.group.budget.GroupBudgets;
 import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.member.SenderIdentity;
@@ -21,33 +22,26 @@ import io.tidemark.broker.group.streams.LiveApplication.Planned;
 import io.tidemark.broker.group.topology.StreamsTopology;
 import io.tidemark.broker.group.topology.Subtopology;
 import io.tidemark.broker.group.topology.TaskId;
+import io.tidemark.broker.group.topology.TaskRole;
 import io.tidemark.broker.group.topology.Tasks;
 import io.tidemark.broker.replica.MetadataCache;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.Status;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData.TaskIds;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the heartbeats of members that join or stay. */
-final class StreamsMemberHeartbeats {
-    private final MetadataCache metadata;
-    private final StreamsConfigs configs;
-    private final StreamsSessions sessions;
-    private final TaskRebalance rebalance;
-    private final StreamsResponses responses;
-    private final GroupBudgets budgets;
-
-    StreamsMemberHeartbeats(MetadataCache metadata, StreamsConfigs configs, StreamsSessions sessions,
-            TaskRebalance rebalance, GroupBudgets budgets) {
-        this.metadata = metadata;
-        this.configs = configs;
-        this.sessions = sessions;
-        this.rebalance = rebalance;
-        this.budgets = budgets;
-        responses = new StreamsResponses(configs, sessions);
-    }
+record StreamsMemberHeartbeats(MetadataCache metadata, StreamsConfigs configs, StreamsSessions sessions,
+        TaskRebalance rebalance, GroupBudgets budgets) {
+    private static final short FIRST_WITH_TAGS = 1;
 
     /** What a heartbeat says, compared with what the group knows. */
     private record Update(String memberId, @Nullable String replaced, @Nullable StreamsMember before,
@@ -108,7 +102,7 @@ final class StreamsMemberHeartbeats {
         }
         StreamsChange change = new StreamsChange(groupId, group);
         update(change, update, heartbeat, planned, step);
-        sessions.respond(change, heartbeat, responses.of(change.group(), heartbeat, planned, step.nowMs()),
+        sessions.respond(change, heartbeat, result(change.group(), heartbeat, planned, step.nowMs()),
                 each -> each.tasks(update.memberId()), step);
     }
 
@@ -244,5 +238,81 @@ final class StreamsMemberHeartbeats {
         if (after.phase() == Phase.REVOKING && before.phase() != Phase.REVOKING)
             sessions.awaitRevocation(change.groupId(), memberId,
                     new Revoking(after.epoch(), update.after().rebalanceTimeoutMs()), step);
+    }
+
+    // ---- the response
+
+    /** Tells the member what it has in the group as it is after the heartbeat, and why it perhaps has nothing. */
+    private StreamsHeartbeat.Result result(StoredStreamsGroup group, StreamsHeartbeat heartbeat, Planned planned,
+            long nowMs) {
+        String groupId = heartbeat.body().groupId();
+        String memberId = heartbeat.body().memberId();
+        MemberTasks tasks = group.tasks(memberId);
+        LiveApplication live = sessions.group(groupId);
+        StreamsGroupHeartbeatResponseData response = new StreamsGroupHeartbeatResponseData()
+                .setMemberId(memberId).setMemberEpoch(tasks.epoch())
+                .setHeartbeatIntervalMs(intervalMs(groupId, group, tasks, planned, live, nowMs))
+                .setTaskOffsetIntervalMs(tasks.assigned().roles().containsValue(TaskRole.WARMUP)
+                        ? WarmupProgress.REPORT_INTERVAL_MS : configs.taskOffsetIntervalMs(groupId))
+                .setStatus(statuses(group, heartbeat, planned, live));
+        if (heartbeat.client().version() >= FIRST_WITH_TAGS)
+            response.setAcceptableRecoveryLag(configs.acceptableRecoveryLag(groupId));
+        if (heartbeat.isComplete() || !live.reports().hasReported(memberId, tasks.assigned()))
+            response.setActiveTasks(ids(tasks.assigned(), TaskRole.ACTIVE))
+                    .setStandbyTasks(ids(tasks.assigned(), TaskRole.STANDBY))
+                    .setWarmupTasks(ids(tasks.assigned(), TaskRole.WARMUP));
+        LiveApplication.Endpoints endpoints = live.endpoints(group, planned.plan());
+        response.setEndpointInformationEpoch(endpoints.epoch());
+        if (endpoints.epoch() != heartbeat.body().endpointInformationEpoch())
+            response.setPartitionsByUserEndpoint(endpoints.all());
+        return new StreamsHeartbeat.Result(response, planned.plan().missing());
+    }
+
+    private static List<TaskIds> ids(Tasks tasks, TaskRole role) {
+        List<TaskIds> ids = new ArrayList<>();
+        tasks.bySubtopology(role).forEach((subtopologyId, partitions) -> ids
+                .add(new TaskIds().setSubtopologyId(subtopologyId).setPartitions(partitions)));
+        return ids;
+    }
+
+    private int intervalMs(String groupId, StoredStreamsGroup group, MemberTasks tasks, Planned planned,
+            LiveApplication live, long nowMs) {
+        long delayMs = live.awaitsMembersForMs(nowMs);
+        if (delayMs > 0)
+            return (int) Math.min(configs.common().heartbeatIntervalMs(groupId),
+                    delayMs + GroupConfigs.WAITING_INTERVAL_MS);
+        boolean isWaiting = tasks.phase() == Phase.WAITING || group.targetEpoch() < group.epoch()
+                || !planned.plan().missing().isEmpty();
+        return configs.common().heartbeatIntervalMs(groupId, isWaiting, sessions.count(groupId));
+    }
+
+    private List<Status> statuses(StoredStreamsGroup group, StreamsHeartbeat heartbeat, Planned planned,
+            LiveApplication live) {
+        List<Status> all = new ArrayList<>();
+        StreamsMember member = Objects.requireNonNull(group.members().get(heartbeat.body().memberId()));
+        int epoch = planned.plan().topology().epoch();
+        if (member.topologyEpoch() < epoch)
+            all.add(status(StreamsGroupHeartbeatResponse.Status.STALE_TOPOLOGY,
+                    "The member runs epoch " + member.topologyEpoch() + " of the topology, the group epoch "
+                            + epoch + "."));
+        if (group.targetEpoch() < group.epoch())
+            all.add(status(StreamsGroupHeartbeatResponse.Status.ASSIGNMENT_DELAYED,
+                    "The assignment is delayed while the group waits for further changes."));
+        if (planned.plan().problem() != null)
+            all.add(status(planned.plan().problem().status(), planned.plan().problem().detail()));
+        if (live.shutdownRequester() != null)
+            all.add(status(StreamsGroupHeartbeatResponse.Status.SHUTDOWN_APPLICATION,
+                    "Member " + live.shutdownRequester() + " has requested a shutdown of the application."));
+        List<String> missing = configs.rackTags(heartbeat.body().groupId()).stream()
+                .filter(each -> !member.clientTags().containsKey(each)).toList();
+        if (heartbeat.client().version() >= FIRST_WITH_TAGS && !missing.isEmpty())
+            all.add(status(StreamsGroupHeartbeatResponse.Status.MISSING_CLIENT_TAGS,
+                    "Standby tasks are distributed by client tags that the member does not have: "
+                            + String.join(", ", missing) + "."));
+        return all;
+    }
+
+    private static Status status(StreamsGroupHeartbeatResponse.Status status, String detail) {
+        return new Status().setStatusCode(status.code()).setStatusDetail(GroupRefusal.abbreviate(detail));
     }
 }

@@ -20,16 +20,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Begins a new epoch of a group when its members or topics have changed, and reassigns the tasks. */
-final class TaskRebalance {
+record TaskRebalance(StreamsConfigs configs) {
     /** The epoch that members are in until the first distribution. */
     private static final int BEFORE_FIRST_TARGET = 1;
     private static final int NOT_VALIDATED = -1;
-
-    private final StreamsConfigs configs;
-
-    TaskRebalance(StreamsConfigs configs) {
-        this.configs = configs;
-    }
 
     /**
      * Adds the records of a new epoch, if there must be one, and of a new distribution, if the group need not wait.

@@ -1,11 +1,17 @@
 package io.tidemark.broker.share.api;
 
+import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.partition.AcknowledgeType;
 import io.tidemark.broker.share.partition.Acknowledgement;
+import io.tidemark.broker.share.partition.SharePartitions;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -81,5 +87,35 @@ final class AcknowledgementBatches {
             error = Errors.INVALID_REQUEST;
         else
             all.add(new Acknowledgement(first, last, TYPES[type]));
+    }
+
+    /**
+     * Applies what a request says of records, each partition on its shard.
+     *
+     * @param session that has the records
+     * @param done called once, on any thread, with the result of each partition: NONE once no failure can undo it
+     */
+    static void applyAll(SharePartitions partitions, long session, List<AcknowledgementBatches> requested,
+            Consumer<Map<AcknowledgementBatches, Errors>> done) {
+        FanOut.<AcknowledgementBatches, Errors>run(requested,
+                (batches, callback) -> batches.apply(partitions, session, callback), results -> {
+                    Map<AcknowledgementBatches, Errors> byPartition = new HashMap<>();
+                    for (int i = 0; i < results.size(); i++)
+                        byPartition.put(requested.get(i), results.get(i));
+                    done.accept(byPartition);
+                });
+    }
+
+    private void apply(SharePartitions partitions, long session, Consumer<Errors> callback) {
+        TopicIdPartition found = partitions.find(partition);
+        if (error != Errors.NONE)
+            callback.accept(error);
+        else if (found == null)
+            callback.accept(partitions.errorOf(partition));
+        else if (partitions.isHandedOver(found))
+            callback.accept(Errors.NOT_LEADER_OR_FOLLOWER);
+        else
+            partitions.dispatch(found, on -> on.acknowledge(partition.groupId(), session, found, all, callback),
+                    () -> callback.accept(Errors.REQUEST_TIMED_OUT));
     }
 }

@@ -1,7 +1,7 @@
 package io.tidemark.broker.share.api;
 
 import io.tidemark.broker.share.SharePartitionId;
-import io.tidemark.broker.share.state.GroupLeadership;
+import io.tidemark.broker.share.state.EpochField;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.broker.share.state.StateRequest;
 import java.util.List;
@@ -38,7 +38,7 @@ final class DeleteShareGroupStateApi
                 var id = new SharePartitionId(request.groupId(), topic.topicId(), each.partition());
                 String problem = problem(each.partition(), 0);
                 if (problem == null)
-                    parts.add(new Part<>(new StateRequest.Delete(id, GroupLeadership.read(each)),
+                    parts.add(new Part<>(new StateRequest.Delete(id, EpochField.GROUP_COORDINATOR.read(each)),
                             error -> result.setErrorCode(error.code()).setErrorMessage(message(error))));
                 else
                     result.setErrorCode(Errors.INVALID_REQUEST.code()).setErrorMessage(problem);

@@ -1,7 +1,7 @@
 package io.tidemark.broker.share.api;
 
 import io.tidemark.broker.share.SharePartitionId;
-import io.tidemark.broker.share.state.GroupLeadership;
+import io.tidemark.broker.share.state.EpochField;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.broker.share.state.StateRequest;
 import java.util.List;
@@ -40,7 +40,7 @@ final class InitializeShareGroupStateApi
                 if (problem == null)
                     parts.add(new Part<>(
                             new StateRequest.Initialize(id, each.stateEpoch(), each.startOffset(),
-                                    GroupLeadership.read(each)),
+                                    EpochField.GROUP_COORDINATOR.read(each)),
                             error -> result.setErrorCode(error.code()).setErrorMessage(message(error))));
                 else
                     result.setErrorCode(Errors.INVALID_REQUEST.code()).setErrorMessage(problem);

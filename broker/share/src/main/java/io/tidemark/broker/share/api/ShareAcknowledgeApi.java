@@ -99,7 +99,7 @@ public final class ShareAcknowledgeApi
     private void handle(ApiRequest<ShareAcknowledgeRequestData> request, ShareSession session,
             Responder<ShareAcknowledgeResponseData> responder) {
         ShareAcknowledgeRequestData body = request.body();
-        new ShareAcknowledgements(partitions).apply(session.id(), requested(session.groupId(), body),
+        AcknowledgementBatches.applyAll(partitions, session.id(), requested(session.groupId(), body),
                 results -> responder.respond(response(request, results)));
         if (body.shareSessionEpoch() == ShareRequestMetadata.FINAL_EPOCH)
             session.end();

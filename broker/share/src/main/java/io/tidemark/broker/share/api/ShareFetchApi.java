@@ -4,12 +4,17 @@ import io.tidemark.broker.access.TopicNames;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.api.ConnectionObserver;
+import io.tidemark.broker.api.LeaderHints;
 import io.tidemark.broker.api.TopicRights;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.net.SegmentRegion;
 import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.broker.share.partition.AcquiredRange;
 import io.tidemark.broker.share.partition.SharePartitions;
+import io.tidemark.broker.share.partition.TakenRecords;
 import io.tidemark.broker.share.session.ConnectionShareSessions;
 import io.tidemark.broker.share.session.RunningShareFetch;
 import io.tidemark.broker.share.session.ShareSession;
@@ -18,9 +23,12 @@ import io.tidemark.broker.share.session.ShareSessions;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.task.Countdown;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -28,45 +36,38 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.ShareFetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.ShareFetchRequestData.ForgottenTopic;
 import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData.AcquiredRecords;
+import org.apache.kafka.common.message.ShareFetchResponseData.LeaderIdAndEpoch;
+import org.apache.kafka.common.message.ShareFetchResponseData.NodeEndpoint;
+import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
+import org.apache.kafka.common.message.ShareFetchResponseData.ShareFetchableTopicResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.ShareRequestMetadata;
 
 /**
  * ShareFetch (key 78), versions 1 to 2: with a strict number of records (KIP-1206) and renewed locks (KIP-1222). What it
  * says of earlier records is applied first, so that records that it releases can be in its own response.
+ *
+ * @param maxBytes {@code fetch.max.bytes}
  */
-public final class ShareFetchApi
+public record ShareFetchApi(Supplier<ClusterImage> images, ShareSessions sessions, SharePartitions partitions,
+        TopicRights rights, int maxBytes)
         implements
-            ApiHandler<ShareFetchRequestData, ShareFetchResponseData>,
-            ConnectionObserver {
+        ApiHandler<ShareFetchRequestData, ShareFetchResponseData>, ConnectionObserver {
     private static final byte BATCH_OPTIMIZED = 0;
     private static final byte RECORD_LIMIT = 1;
 
     /** A session with more partitions that do not exist is ended: each request could add others. */
     static final int MAX_UNKNOWN_PARTITIONS = 10_000;
-
-    private final Supplier<ClusterImage> images;
-    private final ShareSessions sessions;
-    private final SharePartitions partitions;
-    private final TopicRights rights;
-    private final int maxBytes;
-
-    /** @param maxBytes {@code fetch.max.bytes} */
-    public ShareFetchApi(Supplier<ClusterImage> images, ShareSessions sessions, SharePartitions partitions,
-            TopicRights rights, int maxBytes) {
-        this.images = images;
-        this.sessions = sessions;
-        this.partitions = partitions;
-        this.rights = rights;
-        this.maxBytes = maxBytes;
-    }
 
     @Override
     public ApiKeys key() {
@@ -139,11 +140,11 @@ public final class ShareFetchApi
             responder.respond(refusal(Errors.SHARE_SESSION_LIMIT_REACHED));
             return;
         }
-        ShareFetchAnswer answer = new ShareFetchAnswer(images, partitions, request, session.groupId());
+        ShareFetchAnswer answer = new ShareFetchAnswer( request, session.groupId());
         Countdown pending = new Countdown(2, () -> responder.respond(answer.build()));
         acknowledged.forEach(each -> each.refuse(named.errorOf(each.partition())));
-        new ShareAcknowledgements(partitions).apply(session.id(), acknowledged, results -> {
-            answer.acknowledged(results);
+        AcknowledgementBatches.applyAll(partitions, session.id(), acknowledged, results -> {
+            answer.acknowledged = results;
             pending.countDown();
         });
         if (body.shareSessionEpoch() == ShareRequestMetadata.FINAL_EPOCH) {
@@ -210,7 +211,7 @@ public final class ShareFetchApi
     private void fetch(ApiRequest<ShareFetchRequestData> request, ConnectionShareSessions own,
             ShareSession session, SessionPartitions named, ShareFetchAnswer answer, Countdown pending) {
         ShareFetchRequestData body = request.body();
-        answer.refused(named.errors());
+        answer.refused = named.errors();
         OptionalLong owner = DetachedFetch.isRequested(request) ? DetachedFetch.ownerOf(request)
                 : OptionalLong.of(session.id());
         if (owner.isEmpty()) {
@@ -223,8 +224,87 @@ public final class ShareFetchApi
                 Math.min(body.minBytes(), atMost), atMost, body.maxWaitMs());
         own.start(new RunningShareFetch(partitions, session, owner.getAsLong(), named.readable(), limits,
                 taken -> {
-                    answer.taken(taken);
+                    answer.taken = taken;
                     pending.countDown();
                 }));
+    }
+
+    /**
+     * The parts of the response to a ShareFetch: the results of the acknowledgements, and the records. Each part is set
+     * once, by the thread that knows it; the response is built after both.
+     */
+    private final class ShareFetchAnswer {
+        private static final String NO_STATE = "The share group has no state for this partition: it does not subscribe to the"
+                + " topic, or its state was deleted.";
+
+        private final ApiRequest<ShareFetchRequestData> request;
+        private final String groupId;
+        /** The partitions that do not exist, or that the client may not read. */
+        private Map<SharePartitionId, Errors> refused = Map.of();
+        private Map<AcknowledgementBatches, Errors> acknowledged = Map.of();
+        private Map<TopicIdPartition, TakenRecords> taken = Map.of();
+
+        ShareFetchAnswer(ApiRequest<ShareFetchRequestData> request, String groupId) {
+            this.request = request;
+            this.groupId = groupId;
+        }
+
+        ShareFetchResponseData build() {
+            Map<SharePartitionId, PartitionData> parts = new LinkedHashMap<>();
+            refused.forEach((id, error) -> part(parts, id).setErrorCode(error.code()));
+            acknowledged.forEach((batches, error) -> part(parts, batches.partition())
+                    .setAcknowledgeErrorCode(error.code()));
+            taken.forEach((partition, records) -> part(parts,
+                    new SharePartitionId(groupId, partition.topicId(), partition.partition()))
+                    .setErrorCode(records.error().code())
+                    .setErrorMessage(records.error() == Errors.UNKNOWN_SERVER_ERROR ? NO_STATE : null)
+                    .setRecords(
+                            records.region() == null ? MemoryRecords.EMPTY : new SegmentRegion(records.region()))
+                    .setAcquiredRecords(records.acquired().stream().map(ShareFetchAnswer::toResponse).toList()));
+            ShareFetchResponseData response = new ShareFetchResponseData()
+                    .setAcquisitionLockTimeoutMs(partitions.lockMs(groupId));
+            LeaderHints hints = new LeaderHints(
+                    new ClusterView(images.get(), request.connection().listenerName()));
+            parts.forEach((id, data) -> {
+                addLeader(id, data, hints);
+                topic(response, id).partitions().add(data);
+            });
+            for (LeaderHints.Endpoint each : hints.endpoints())
+                response.nodeEndpoints().add(new NodeEndpoint().setNodeId(each.nodeId())
+                        .setHost(each.address().getHost()).setPort(each.address().getPort())
+                        .setRack(each.rack().isEmpty() ? null : each.rack()));
+            return response;
+        }
+
+        private static PartitionData part(Map<SharePartitionId, PartitionData> parts, SharePartitionId id) {
+            return parts.computeIfAbsent(id,
+                    _ -> new PartitionData().setPartitionIndex(id.partition()).setRecords(MemoryRecords.EMPTY));
+        }
+
+        private static AcquiredRecords toResponse(AcquiredRange range) {
+            return new AcquiredRecords().setFirstOffset(range.first()).setLastOffset(range.last())
+                    .setDeliveryCount((short) Math.min(range.deliveryCount(), Short.MAX_VALUE));
+        }
+
+        private static ShareFetchableTopicResponse topic(ShareFetchResponseData response, SharePartitionId id) {
+            ShareFetchableTopicResponse topic = response.responses().find(id.topicId());
+            if (topic != null)
+                return topic;
+            ShareFetchableTopicResponse added = new ShareFetchableTopicResponse().setTopicId(id.topicId());
+            response.responses().add(added);
+            return added;
+        }
+
+        private void addLeader(SharePartitionId id, PartitionData data, LeaderHints hints) {
+            short notLeader = Errors.NOT_LEADER_OR_FOLLOWER.code();
+            PartitionImage leader = data.errorCode() == notLeader || data.acknowledgeErrorCode() == notLeader
+                    ? partitions.image(id)
+                    : null;
+            if (leader == null)
+                return;
+            data.setCurrentLeader(
+                    new LeaderIdAndEpoch().setLeaderId(leader.leader()).setLeaderEpoch(leader.leaderEpoch()));
+            hints.add(leader);
+        }
     }
 }

@@ -6,7 +6,7 @@
  *   the leader of a share partition
  *      | write
  *      v
- *   {@link io.tidemark.broker.share.deadletter.DeadLetterWriter} --by dead-letter partition--> {@link io.tidemark.broker.share.deadletter.LetterQueue}
+ *   {@link io.tidemark.broker.share.deadletter.DeadLetterWriter} --by dead-letter partition--> {@link io.tidemark.broker.share.deadletter.DeadLetterWriter.LetterQueue}
  *                                                        |  one batch at a time, with contents from {@link io.tidemark.broker.share.deadletter.RecordCopier}
  *                                                        v
  *                                                     {@link io.tidemark.broker.peer.BrokerClient} --> its leader, here or elsewhere

@@ -9,9 +9,7 @@ public final class DetachedLocks {
     static final int RECENT_MS = 300_000;
 
     /** Counts the records whose locks have expired since the last quiet period of {@link #RECENT_MS}. */
-    public record RecentUse(boolean hasReceivers, long expiredRecords) {
-        static final RecentUse NONE = new RecentUse(false, 0);
-    }
+    public record RecentUse(boolean hasReceivers, long expiredRecords) {}
 
     private long usedUntilMs = Long.MIN_VALUE;
     private long expiredUntilMs = Long.MIN_VALUE;

@@ -3,13 +3,18 @@ package io.tidemark.broker.share.partition;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
+import io.tidemark.broker.share.order.BlockedKey;
 import io.tidemark.broker.share.order.OffsetMap;
+import io.tidemark.broker.share.partition.InFlightSummary.KeyWait;
 import io.tidemark.broker.share.partition.RecordCondition.Phase;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.common.status.NodeStatusApi;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -452,8 +457,36 @@ final class InFlightRecords {
                 runs.count(Phase.BACKING_OFF), admission.isFullOfWaitingRecords(rules));
     }
 
-    /** Returns a summary of what is in flight. */
-    InFlightSummary summary(long nowMs, DeliveryRules rules) {
-        return InFlightSummary.of(this, runs, nowMs, rules);
+    InFlightSummary summary(long nowMs, DeliveryRules rules, DetachedLocks.RecentUse overHttp) {
+        Map<Phase, Long> counts = new EnumMap<>(Phase.class);
+        List<Long> deliveries = new ArrayList<>();
+        long oldestMs = -1;
+        for (RecordRun run : runs.all()) {
+            RecordCondition condition = run.condition();
+            counts.merge(condition.phase(), run.count(), Long::sum);
+            if (condition.phase() == Phase.ACQUIRED)
+                oldestMs = Math.max(oldestMs, nowMs - condition.sinceMs());
+            else if (condition.phase() != Phase.AVAILABLE && condition.phase() != Phase.BACKING_OFF)
+                continue;
+            countDeliveries(deliveries, Math.min(condition.deliveryCount(), NodeStatusApi.MAX_DELIVERIES), run.count());
+        }
+        return new InFlightSummary(startOffset, endOffset, counts, backlog(rules),
+                oldestMs < 0 ? OptionalLong.empty() : OptionalLong.of(oldestMs), deliveries,
+                admission.mostBlocked().stream().map(key -> waitOf(key, nowMs)).toList(), overHttp);
+    }
+
+    private KeyWait waitOf(BlockedKey key, long nowMs) {
+        RecordRun first = runs.at(key.offset());
+        RecordCondition condition = first == null ? RecordCondition.DECIDED : first.condition();
+        return new KeyWait(key, nowMs - key.sinceMs(), condition.deliveryCount(),
+                condition.phase() == Phase.BACKING_OFF);
+    }
+
+    private static void countDeliveries(List<Long> deliveries, int times, long records) {
+        if (times == 0)
+            return;
+        while (deliveries.size() < times)
+            deliveries.add(0L);
+        deliveries.set(times - 1, deliveries.get(times - 1) + records);
     }
 }

@@ -4,6 +4,8 @@ import io.tidemark.broker.share.DeadLetters;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.ShareStateStore;
+import io.tidemark.broker.share.ShareStateStore.ReadResult;
+import io.tidemark.broker.share.StateUpdate;
 import io.tidemark.broker.share.order.Decoders;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.Found;
 import io.tidemark.broker.share.partition.SourceLog.ReadResult.OutOfRange;
@@ -12,6 +14,7 @@ import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
+import io.tidemark.replication.request.FoundOffset;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,12 +75,14 @@ final class SharePartition {
     private final Set<Long> sessions = new HashSet<>();
     private final Set<Runnable> waiting = new LinkedHashSet<>();
     private State state = new State.Loading();
-    private final StateLoader loader;
     private final MemoryAccount memory;
     private final DetachedLocks detached = new DetachedLocks();
 
     private Shard.Timer timer = () -> {};
     private long timerMs = Long.MAX_VALUE;
+
+    /** Whether the last read found no state, which the group's coordinator initializes before it assigns the partition. */
+    private boolean isStateMissing;
 
     /** @param whenEnded called once, when this object is of no use any more */
     SharePartition(SharePartitionId id, SourceLog log, Ports ports, Runnable whenEnded) {
@@ -85,7 +90,6 @@ final class SharePartition {
         this.log = log;
         this.ports = ports;
         this.whenEnded = whenEnded;
-        loader = new StateLoader(id, log, ports, this::open);
         memory = new MemoryAccount(ports.budget());
         memory.set(BYTES);
     }
@@ -94,7 +98,48 @@ final class SharePartition {
 
     void load() {
         log.listen(this::onLogChanged);
-        loader.read();
+        readState();
+    }
+
+    /** Reads the stored state, and decides where a new group begins. Retries until it succeeds or this has ended. */
+    private void readState() {
+        if (!(state instanceof State.Ended))
+            ports.store().read(id, log.leaderEpoch(), result -> ports.shard().execute(() -> onRead(result)));
+    }
+
+    private void onRead(ReadResult result) {
+        if (state instanceof State.Ended)
+            return;
+        isStateMissing = result instanceof ReadResult.Failed(Errors error) && error == Errors.INVALID_REQUEST;
+        switch (result) {
+            case ReadResult.Failed(Errors error) -> retryLoad(error);
+            case ReadResult.Found(ShareState found) when found.startOffset() == ShareState.UNDECIDED ->
+                log.find(ports.rules().begin(id.groupId(), ports.clock().wallMs()),
+                        start -> storeStart(found.stateEpoch(), start));
+            case ReadResult.Found(ShareState found) -> open(found);
+        }
+    }
+
+    /** Stores where the group begins, so that a later leader does not skip what is written until then. */
+    private void storeStart(int stateEpoch, FoundOffset start) {
+        if (start.error() != Errors.NONE) {
+            retryLoad(start.error());
+            return;
+        }
+        if (start.offset() < 0) {
+            log.find(ShareGroupRules.LATEST, latest -> storeStart(stateEpoch, latest));
+            return;
+        }
+        ShareState begun = new ShareState(stateEpoch, start.offset(), List.of());
+        StateUpdate update = new StateUpdate(stateEpoch, log.leaderEpoch(), start.offset(), 0, List.of());
+        ports.store().write(id, update, error -> ports.shard().execute(
+                () -> onRead(
+                        error == Errors.NONE ? new ReadResult.Found(begun) : new ReadResult.Failed(error))));
+    }
+
+    private void retryLoad(Errors error) {
+        LOG.debug("Failed to load the state of {}: {}", id, error);
+        ports.shard().schedule(RETRY_MS, this::readState);
     }
 
     private void open(ShareState found) {
@@ -157,8 +202,8 @@ final class SharePartition {
             return;
         if (state instanceof State.Open(_, StateWriter writer, _))
             writer.verifyState();
-        else
-            loader.clearStateMissing();
+        else // The state of a new member may have been initialized since the last read.
+            isStateMissing = false;
     }
 
     /** Notes that a session takes no more records. Its locks stay: its consumer may still process the records. */
@@ -224,7 +269,7 @@ final class SharePartition {
     /** Returns the error for a session whose wait has timed out; null if there were only no records. */
     @Nullable
     TakenRecords obstacle() {
-        return loader.isStateMissing() && state instanceof State.Loading
+        return isStateMissing && state instanceof State.Loading
                 ? TakenRecords.failed(Errors.UNKNOWN_SERVER_ERROR)
                 : null;
     }
@@ -331,7 +376,6 @@ final class SharePartition {
         State before = state;
         state = new State.Ended(why);
         memory.close();
-        loader.cancel();
         timer.cancel();
         log.close();
         if (before instanceof State.Open(_, StateWriter writer, FetchReads reads)) {
@@ -346,7 +390,7 @@ final class SharePartition {
     @Nullable
     InFlightSummary summary() {
         return state instanceof State.Open(InFlightRecords records, _, _)
-                ? records.summary(ports.nowMs(), rules()).with(detached.recentUse(ports.nowMs()))
+                ? records.summary(ports.nowMs(), rules(), detached.recentUse(ports.nowMs()))
                 : null;
     }
 

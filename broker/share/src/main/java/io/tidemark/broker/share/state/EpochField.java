@@ -13,6 +13,9 @@ public record EpochField(int tag) {
     /** The leader epoch of the last write, in the state that a leader reads and in a stored snapshot. */
     public static final EpochField WRITER = new EpochField(10_004);
 
+    /** The {@link GroupLeadership} of the sender, in the part of a request for one partition. */
+    public static final EpochField GROUP_COORDINATOR = new EpochField(10_001);
+
     private static final int ABSENT = -1;
 
     /** Adds the epoch to a part of a message, unless it is -1. */

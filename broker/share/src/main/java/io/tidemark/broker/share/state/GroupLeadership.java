@@ -3,7 +3,6 @@ package io.tidemark.broker.share.state;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import org.apache.kafka.common.internals.Topic;
-import org.apache.kafka.common.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 public final class GroupLeadership {
     /** The epoch of a coordinator that does not send it. */
     public static final int UNKNOWN = -1;
-
-    private static final EpochField FIELD = new EpochField(10_001);
 
     private GroupLeadership() {}
 
@@ -32,15 +29,5 @@ public final class GroupLeadership {
 
     private static @Nullable PartitionImage coordinator(ClusterImage image, String groupId) {
         return image.topics().coordinator(Topic.GROUP_METADATA_TOPIC_NAME, groupId);
-    }
-
-    /** Adds an epoch to the part of a request for one partition. */
-    public static <M extends Message> M add(int epoch, M part) {
-        return FIELD.add(epoch, part);
-    }
-
-    /** Returns the epoch in the part of a request for one partition. */
-    public static int read(Message part) {
-        return FIELD.read(part);
     }
 }

@@ -4,6 +4,7 @@ import io.tidemark.broker.coordinator.AppendErrors;
 import io.tidemark.broker.coordinator.CoordinatorStep;
 import io.tidemark.broker.coordinator.StateMachine;
 import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.broker.share.state.StateView.StateDecision;
 import io.tidemark.common.budget.MemoryBudget;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,6 +4,7 @@ import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareStateStore.ReadResult;
 import io.tidemark.broker.share.ShareStateStore.SummaryResult;
 import io.tidemark.broker.share.StateUpdate;
+import io.tidemark.broker.share.state.StateView.StateDecision;
 import org.apache.kafka.common.protocol.Errors;
 
 /**

@@ -18,6 +18,15 @@ final class StateView {
 
     private static final int UNDECIDED = -1;
 
+    /**
+     * What follows from a request.
+     *
+     * @param result valid once the record is committed
+     * @param record null if nothing is appended
+     * @param <T> the result
+     */
+    record StateDecision<T>(T result, @Nullable ShareRecord record) {}
+
     private final SharePartitionId partition;
     private final @Nullable StoredShare newest;
     private final @Nullable StoredShare committed;

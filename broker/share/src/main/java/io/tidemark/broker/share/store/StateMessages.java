@@ -8,7 +8,6 @@ import io.tidemark.broker.share.ShareStateStore.SummaryResult;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
 import io.tidemark.broker.share.state.EpochField;
-import io.tidemark.broker.share.state.GroupLeadership;
 import io.tidemark.broker.share.state.RetryTime;
 import io.tidemark.broker.share.state.StartRewind;
 import io.tidemark.broker.share.state.StateRequest;
@@ -45,34 +44,34 @@ import org.apache.kafka.common.protocol.Errors;
  * @param <T> the result for one share partition
  */
 final class StateMessages<T> {
-    static final StateMessages<Errors> INITIALIZE = new StateMessages<>(0, StateMessages::initialize,
+    static final StateMessages<Errors> INITIALIZE = new StateMessages<>((short) 0, StateMessages::initialize,
             (response, results) -> ((InitializeShareGroupStateResponseData) response).results()
                     .forEach(topic -> topic.partitions().forEach(each -> results.add(topic.topicId(),
                             each.partition(), Errors.forCode(each.errorCode())))),
             error -> error);
-    static final StateMessages<ReadResult> READ = new StateMessages<>(0, StateMessages::read,
+    static final StateMessages<ReadResult> READ = new StateMessages<>((short) 0, StateMessages::read,
             (response, results) -> ((ReadShareGroupStateResponseData) response).results()
                     .forEach(topic -> topic.partitions().forEach(each -> results.add(topic.topicId(),
                             each.partition(), result(each)))),
             result -> result instanceof ReadResult.Failed(Errors error) ? error : Errors.NONE);
-    static final StateMessages<Errors> WRITE = new StateMessages<>(1, StateMessages::write,
+    static final StateMessages<Errors> WRITE = new StateMessages<>((short) 1, StateMessages::write,
             (response, results) -> ((WriteShareGroupStateResponseData) response).results()
                     .forEach(topic -> topic.partitions().forEach(each -> results.add(topic.topicId(),
                             each.partition(), Errors.forCode(each.errorCode())))),
             error -> error);
-    static final StateMessages<SummaryResult> SUMMARIZE = new StateMessages<>(1, StateMessages::summarize,
+    static final StateMessages<SummaryResult> SUMMARIZE = new StateMessages<>((short) 1, StateMessages::summarize,
             (response, results) -> ((ReadShareGroupStateSummaryResponseData) response).results()
                     .forEach(topic -> topic.partitions().forEach(each -> results.add(topic.topicId(),
                             each.partition(), result(each)))),
             result -> result instanceof SummaryResult.Failed(Errors error) ? error : Errors.NONE);
-    static final StateMessages<Errors> DELETE = new StateMessages<>(0, StateMessages::delete,
+    static final StateMessages<Errors> DELETE = new StateMessages<>((short) 0, StateMessages::delete,
             (response, results) -> ((DeleteShareGroupStateResponseData) response).results()
                     .forEach(topic -> topic.partitions().forEach(each -> results.add(topic.topicId(),
                             each.partition(), Errors.forCode(each.errorCode())))),
             error -> error);
 
     /** Collects the results in a response. */
-    private interface Results<T> {
+    interface Results<T> {
         void add(Uuid topicId, int partition, T result);
     }
 
@@ -81,16 +80,12 @@ final class StateMessages<T> {
     private final BiConsumer<ApiMessage, Results<T>> decoder;
     private final Function<T, Errors> errorOf;
 
-    private StateMessages(int version, BiFunction<String, List<StateRequest<T>>, ApiMessage> encoder,
+    private StateMessages(short version, BiFunction<String, List<StateRequest<T>>, ApiMessage> encoder,
             BiConsumer<ApiMessage, Results<T>> decoder, Function<T, Errors> errorOf) {
-        this.version = (short) version;
+        this.version = version;
         this.encoder = encoder;
         this.decoder = decoder;
         this.errorOf = errorOf;
-    }
-
-    short version() {
-        return version;
     }
 
     /** Returns a message with requests for share partitions of one group. */
@@ -142,7 +137,7 @@ final class StateMessages<T> {
 
     private static ApiMessage delete(String groupId, List<StateRequest<Errors>> requests) {
         return new DeleteShareGroupStateRequestData().setGroupId(groupId).setTopics(byTopic(requests,
-                each -> GroupLeadership.add(((StateRequest.Delete) each).groupEpoch(),
+                each -> EpochField.GROUP_COORDINATOR.add(((StateRequest.Delete) each).groupEpoch(),
                         new DeleteShareGroupStateRequestData.PartitionData()
                                 .setPartition(each.partition().partition())),
                 (id, partitions) -> new DeleteStateData().setTopicId(id).setPartitions(partitions)));
@@ -150,7 +145,7 @@ final class StateMessages<T> {
 
     private static InitializeShareGroupStateRequestData.PartitionData partition(
             StateRequest.Initialize request) {
-        return GroupLeadership.add(request.groupEpoch(),
+        return EpochField.GROUP_COORDINATOR.add(request.groupEpoch(),
                 new InitializeShareGroupStateRequestData.PartitionData()
                         .setPartition(request.partition().partition()).setStateEpoch(request.stateEpoch())
                         .setStartOffset(request.startOffset()));

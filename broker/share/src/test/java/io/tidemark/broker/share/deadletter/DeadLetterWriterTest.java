@@ -7,6 +7,7 @@ import static io.tidemark.broker.share.deadletter.DeadLetterFixture.SELF;
 import static io.tidemark.broker.share.deadletter.DeadLetterFixture.SOURCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.share.deadletter.DeadLetterWriter.LetterQueue;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.task.Outcome;

@@ -7,6 +7,7 @@ import static io.tidemark.broker.share.deadletter.DeadLetterFixture.SELF;
 import static io.tidemark.broker.share.deadletter.DeadLetterFixture.SOURCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.share.deadletter.DeadLetterWriter.LetterQueue;
 import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.LoggedLines;
 import java.io.IOException;

@@ -80,12 +80,9 @@ public final class HttpListener {
                 plugin -> new PluginAuthorizedApplication(application, plugin, loop,
                         endpoint.securedAs().name()))
                 .orElse(application);
-        BrowserGuard browsers = new BrowserGuard(node.config(), endpoint);
         try {
-            server.serve(new Applications(guarded, pages.apply(guarded),
-                    new RecordCallAdmission(records, guarded, browsers), authorization,
-                    new HttpSecurity(node, endpoint, loop, logins),
-                    browsers));
+            server.serve(new Applications(guarded, pages.apply(guarded), records, authorization,
+                    new HttpSecurity(node, endpoint, loop, logins), new BrowserGuard(node.config(), endpoint)));
         } catch (IOException e) {
             throw cannotBind(endpoint, e);
         }
@@ -98,10 +95,14 @@ public final class HttpListener {
 
     /** Passes the requests of clients that may send them to the application, the pages or the records. */
     private record Applications(HttpApplication application, Optional<BrowserApplication> pages,
-            RecordCallAdmission forRecords, Authorization authorization, HttpSecurity security,
+            RecordApplication records, Authorization authorization, HttpSecurity security,
             BrowserGuard browsers)
             implements
                 HttpConnection.Service {
+        private static final Map<String, String> PREFLIGHT = Map.of("Access-Control-Allow-Methods", "GET, POST",
+                "Access-Control-Allow-Headers", "Authorization, Cache-Control, Content-Type, Last-Event-ID",
+                "Access-Control-Max-Age", "600");
+
         @Override
         public void onAccepted(SocketChannel channel, InetAddress client) {
             security.encrypt(channel, client);
@@ -114,8 +115,8 @@ public final class HttpListener {
             RequestLogin login = new RequestLogin(security, authorization, channel,
                     PasswordGuesses.Source.of(client, head.headers()),
                     request.headers().get(HttpHeaderNames.AUTHORIZATION));
-            if (forRecords.records().serves(head))
-                return forRecords.admit(head, login);
+            if (records.serves(head))
+                return admitRecords(head, login);
             browsers.check(head.headers());
             if (pages.isEmpty() || !pages.get().serves(head))
                 return login.byRequest().thenApply(
@@ -127,18 +128,45 @@ public final class HttpListener {
 
         @Override
         public HttpReply refusal(Optional<RequestHead> head, int status, String message) {
-            if (head.filter(forRecords.records()::serves).isPresent())
-                return forRecords.records().refusal(status, message);
+            if (head.filter(records::serves).isPresent())
+                return records.refusal(status, message);
             return pages.isPresent() && head.filter(pages.get()::serves).isPresent()
                     ? pages.get().refusal(status, message) : application.refusal(status, message);
         }
 
         @Override
         public void addHeaders(Optional<RequestHead> head, int status, HttpHeaders headers) {
-            head.filter(forRecords.records()::serves).ifPresent(each -> forRecords.addHeaders(each, headers));
+            head.filter(records::serves).ifPresent(each -> addCorsHeaders(each, headers));
             headers.set("X-Content-Type-Options", "nosniff");
             if (status == HttpResponseStatus.UNAUTHORIZED.code())
                 headers.add("WWW-Authenticate", security.challenges());
+        }
+
+        /** Admits a request for records, or answers a browser's question about it (CORS). */
+        private CompletableFuture<AdmittedRequest> admitRecords(RequestHead head, RequestLogin login)
+                throws HttpRefusal {
+            if (allowedOrigin(head).isEmpty())
+                browsers.checkRecords(head.headers());
+            else if (head.method().equals("OPTIONS"))
+                // A browser sends no credentials with it.
+                return completedFuture(AdmittedRequest
+                        .answered(
+                                new HttpReply(HttpResponseStatus.OK.code(), PREFLIGHT, ByteBuffer.allocate(0))));
+            return login.byRequest().thenApply(caller -> new AdmittedRequest.OfRecords(
+                    (body, interrupted) -> records.handle(new RecordCall(caller, head, body, interrupted),
+                            application)));
+        }
+
+        /** Lets an allowed page read a reply, also a refusal. */
+        private void addCorsHeaders(RequestHead head, HttpHeaders headers) {
+            headers.set("Vary", "Origin");
+            allowedOrigin(head).ifPresent(origin -> headers.set("Access-Control-Allow-Origin", origin)
+                    .set("Access-Control-Allow-Credentials", "true")
+                    .set("Access-Control-Expose-Headers", "Retry-After"));
+        }
+
+        private Optional<String> allowedOrigin(RequestHead head) {
+            return Optional.ofNullable(head.headers().get("origin")).filter(records::allowsOrigin);
         }
     }
 
@@ -161,37 +189,5 @@ public final class HttpListener {
     public void close() throws InterruptedException {
         server.close(DRAIN_MS);
         logins.close(DRAIN_MS);
-    }
-
-    /** Admits the requests for records, and answers the questions of browsers about them (CORS). Used on the event loop. */
-    private record RecordCallAdmission(RecordApplication records, HttpApplication registry, BrowserGuard browsers) {
-        private static final Map<String, String> PREFLIGHT = Map.of("Access-Control-Allow-Methods", "GET, POST",
-                "Access-Control-Allow-Headers", "Authorization, Cache-Control, Content-Type, Last-Event-ID",
-                "Access-Control-Max-Age", "600");
-
-        CompletableFuture<AdmittedRequest> admit(RequestHead head, RequestLogin login) throws HttpRefusal {
-            if (allowedOrigin(head).isEmpty())
-                browsers.checkRecords(head.headers());
-            else if (head.method().equals("OPTIONS"))
-                // A browser sends no credentials with it.
-                return completedFuture(AdmittedRequest
-                        .answered(
-                                new HttpReply(HttpResponseStatus.OK.code(), PREFLIGHT, ByteBuffer.allocate(0))));
-            return login.byRequest().thenApply(caller -> new AdmittedRequest.OfRecords(
-                    (body, interrupted) -> records.handle(new RecordCall(caller, head, body, interrupted),
-                            registry)));
-        }
-
-        /** Lets an allowed page read a reply, also a refusal. */
-        void addHeaders(RequestHead head, HttpHeaders headers) {
-            headers.set("Vary", "Origin");
-            allowedOrigin(head).ifPresent(origin -> headers.set("Access-Control-Allow-Origin", origin)
-                    .set("Access-Control-Allow-Credentials", "true")
-                    .set("Access-Control-Expose-Headers", "Retry-After"));
-        }
-
-        private Optional<String> allowedOrigin(RequestHead head) {
-            return Optional.ofNullable(head.headers().get("origin")).filter(records::allowsOrigin);
-        }
     }
 }

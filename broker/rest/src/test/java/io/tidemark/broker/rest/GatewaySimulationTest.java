@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.broker.rest.RestApplication.RestRoute;
 import io.tidemark.broker.rest.SimulatedGateway.JsonAnswer;
 import io.tidemark.broker.rest.read.ReadOptions;
 import io.tidemark.sim.Campaign;

@@ -17,6 +17,7 @@ import io.tidemark.broker.registry.state.RegistryImages;
 import io.tidemark.broker.registry.state.RegistryRecord;
 import io.tidemark.broker.registry.state.SubjectVersion;
 import io.tidemark.broker.registry.validation.ValueSchemas;
+import io.tidemark.broker.rest.RestApplication.RestRoute;
 import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestCall;
 import io.tidemark.broker.rest.call.RestError;

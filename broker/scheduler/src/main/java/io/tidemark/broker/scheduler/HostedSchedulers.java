@@ -43,7 +43,7 @@ public final class HostedSchedulers implements LeadershipListener {
                 ? registration.leaderEpoch() : -1;
         PartitionScheduler known = find(partition.shard(), partition.id());
         if (known != null) {
-            if (known.parts().replica() == partition ? known.leaderEpoch() == epoch : epoch < 0)
+            if (known.parts().replica() == partition ? known.parts().leaderEpoch() == epoch : epoch < 0)
                 return;
             hostedOn(partition.shard()).remove(partition.id());
             known.close();

@@ -59,10 +59,6 @@ final class PartitionScheduler {
         return parts;
     }
 
-    int leaderEpoch() {
-        return parts.leaderEpoch();
-    }
-
     /** Returns whether a batch has the claims of one of its rounds. */
     boolean hasWritten(@Nullable String transactionalId, RecordBatch batch) {
         return first.hasWritten(transactionalId, batch) || retries.hasWritten(transactionalId, batch);
@@ -90,7 +86,7 @@ final class PartitionScheduler {
         hasLoaded = true;
         LOG.info("Loaded {} schedules of {} in leader epoch {}", parts.index().size(),
                 parts.id().topicPartition(),
-                leaderEpoch());
+                parts.leaderEpoch());
         loadedMs = context.clock().monotonicMs();
     }
 

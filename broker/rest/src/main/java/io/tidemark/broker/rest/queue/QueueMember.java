@@ -85,7 +85,7 @@ final class QueueMember {
 
     /** Subscribes again: the topic has new partitions, or was created again. */
     void onStateMissing() {
-        if (rest == null || gateway.nowMs() < subscribedMs + LeaderSession.LOAD_MS)
+        if (rest == null || gateway.nowMs() < subscribedMs + QueueReceiver.LOAD_MS)
             return;
         needsState = true;
         rest.cancel();

@@ -1,22 +1,29 @@
 package io.tidemark.broker.transaction.api;
 
-import io.tidemark.broker.access.TopicNames;
+import io.tidemark.broker.access.RequiredRights;
+import io.tidemark.broker.api.AccessDecision;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.api.RequestedPartitions;
+import io.tidemark.broker.api.TopicNameChecks;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.transaction.coordinator.TransactionCoordinators;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.broker.transactional.TransactionalProducer;
+import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.ClusterImage;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTransaction;
@@ -27,22 +34,18 @@ import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartiti
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnTopicResultCollection;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * AddPartitionsToTxn (key 24), versions 0 to 5: adds partitions to a transaction. Producers send versions up to 3.
  * From version 4 on the leaders of the partitions send it, for several transactions at once, to add partitions or to
  * verify that the transaction contains them (KIP-890).
  */
-public final class AddPartitionsToTxnApi
+public record AddPartitionsToTxnApi(TransactionCoordinators transactions, Supplier<ClusterImage> images)
         implements
-            ApiHandler<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> {
-    private final TransactionCoordinators transactions;
-    private final Supplier<ClusterImage> images;
-
-    public AddPartitionsToTxnApi(TransactionCoordinators transactions, Supplier<ClusterImage> images) {
-        this.transactions = transactions;
-        this.images = images;
-    }
+        ApiHandler<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> {
+    /** The first version that brokers send, and clients do not (KIP-890). */
+    private static final short FIRST_OF_BROKERS = 4;
 
     @Override
     public ApiKeys key() {
@@ -51,18 +54,18 @@ public final class AddPartitionsToTxnApi
 
     @Override
     public AccessRule<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> accessRule() {
-        return new AddPartitionsToTxnRule(new TopicNames(images));
+        return this::admit;
     }
 
     @Override
     public boolean isInterBroker(ApiRequest<AddPartitionsToTxnRequestData> request) {
-        return request.version() >= AddPartitionsToTxnRule.FIRST_OF_BROKERS;
+        return request.version() >= FIRST_OF_BROKERS;
     }
 
     @Override
     public void handle(ApiRequest<AddPartitionsToTxnRequestData> request,
             Responder<AddPartitionsToTxnResponseData> responder) {
-        if (request.version() < AddPartitionsToTxnRule.FIRST_OF_BROKERS)
+        if (request.version() < FIRST_OF_BROKERS)
             handleOne(request.body(), request.version(), responder);
         else
             handleAll(request.body(), request.version(), responder);
@@ -111,7 +114,7 @@ public final class AddPartitionsToTxnApi
             transactions.verify(producer, partitions, callback);
         else
             transactions.add(producer, partitions,
-                    version < AddPartitionsToTxnRule.FIRST_OF_BROKERS ? 0
+                    version < FIRST_OF_BROKERS ? 0
                             : TransactionEnd.FIRST_WITH_NEW_EPOCH,
                     error -> callback.accept(partitions.stream().map(_ -> error).toList()));
     }
@@ -121,7 +124,7 @@ public final class AddPartitionsToTxnApi
         TopicIdPartition found = RequestedPartitions.find(image, partition.topic(), partition.partition());
         if (found != null && !image.mirrors().isReadOnly(found.topicId()))
             return Errors.NONE;
-        return found != null && version < AddPartitionsToTxnRule.FIRST_OF_BROKERS ? Errors.POLICY_VIOLATION
+        return found != null && version < FIRST_OF_BROKERS ? Errors.POLICY_VIOLATION
                 : Errors.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
@@ -149,5 +152,48 @@ public final class AddPartitionsToTxnApi
             results.add(topicResult);
         }
         return results;
+    }
+
+    // ---- access
+
+    /**
+     * Producers (before version 4) need Write on the transactional id and on the topics, and may not add internal topics;
+     * if one partition is refused, none is added. Brokers need ClusterAction.
+     */
+    private AccessDecision<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> admit(
+            ApiRequest<AddPartitionsToTxnRequestData> request, ClientAccess access) {
+        boolean isBroker = request.version() >= FIRST_OF_BROKERS;
+        AccessRight needed = isBroker ? AccessRight.onCluster(AclOperation.CLUSTER_ACTION)
+                : TransactionRights.write(request.body().v3AndBelowTransactionalId());
+        if (!access.has(needed))
+            return RequiredRights.refusal(request, access, needed);
+        return isBroker ? new AccessDecision.Granted<>() : admitTopics(request.body(), access);
+    }
+
+    private AccessDecision<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> admitTopics(
+            AddPartitionsToTxnRequestData body, ClientAccess access) {
+        Set<String> refused = new HashSet<>();
+        for (AddPartitionsToTxnTopic each : body.v3AndBelowTopics()) {
+            if (TopicNameChecks.isInternal(each.name())
+                    || !access.may(AclOperation.WRITE, ResourceType.TOPIC, each.name()))
+                refused.add(each.name());
+        }
+        if (refused.isEmpty())
+            return new AccessDecision.Granted<>();
+        ClusterImage image = images.get();
+        AddPartitionsToTxnResponseData response = new AddPartitionsToTxnResponseData();
+        for (AddPartitionsToTxnTopic topic : body.v3AndBelowTopics()) {
+            AddPartitionsToTxnTopicResult result = new AddPartitionsToTxnTopicResult().setName(topic.name());
+            for (int partition : topic.partitions()) {
+                boolean exists = RequestedPartitions.find(image, topic.name(), partition) != null;
+                Errors error = refused.contains(topic.name()) ? Errors.TOPIC_AUTHORIZATION_FAILED
+                        : exists ? Errors.OPERATION_NOT_ATTEMPTED : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+                result.resultsByPartition()
+                        .add(new AddPartitionsToTxnPartitionResult().setPartitionIndex(partition)
+                                .setPartitionErrorCode(error.code()));
+            }
+            response.resultsByTopicV3AndBelow().add(result);
+        }
+        return new AccessDecision.Refused<>(response);
     }
 }

@@ -27,6 +27,18 @@ public final class MarkerAppends {
      */
     static final int TIMEOUT_MS = 12_000;
 
+    /** Ends transactions in partitions of {@code __consumer_offsets}, through the group coordinator that leads them. */
+    @FunctionalInterface
+    public interface OffsetTransactionCompletion {
+        /**
+         * Appends a marker. Called on the partition's shard.
+         *
+         * @param partition of {@code __consumer_offsets}
+         * @param callback called once, on any thread: with NONE once the marker is committed
+         */
+        void complete(int partition, TransactionEnd end, Consumer<Errors> callback);
+    }
+
     private final MetadataCache images;
     private final ReplicaHost replicas;
     private final TransactionVerifier transactionVerifier;

@@ -22,15 +22,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** AlterShareGroupOffsets (key 91), version 0: sets where a share group without members begins to read. */
-final class AlterShareGroupOffsetsApi
+record AlterShareGroupOffsetsApi(GroupCoordinators groups)
         implements
-            ApiHandler<AlterShareGroupOffsetsRequestData, AlterShareGroupOffsetsResponseData> {
-    private final GroupCoordinators groups;
-
-    AlterShareGroupOffsetsApi(GroupCoordinators groups) {
-        this.groups = groups;
-    }
-
+        ApiHandler<AlterShareGroupOffsetsRequestData, AlterShareGroupOffsetsResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.ALTER_SHARE_GROUP_OFFSETS;

@@ -24,20 +24,10 @@ import org.apache.kafka.common.protocol.Errors;
  * ConsumerGroupHeartbeat (key 68), versions 0 and 1: the only request by which members of a consumer group join, stay
  * and leave (KIP-848). From version 1 on they can subscribe by a regular expression.
  */
-public final class ConsumerGroupHeartbeatApi
+public record ConsumerGroupHeartbeatApi(GroupCoordinators groups, MetadataCache images,
+        TopicRights visibility)
         implements
-            ApiHandler<ConsumerGroupHeartbeatRequestData, ConsumerGroupHeartbeatResponseData> {
-    private final GroupCoordinators groups;
-    private final MetadataCache images;
-    private final TopicRights visibility;
-
-    public ConsumerGroupHeartbeatApi(GroupCoordinators groups, MetadataCache images,
-            TopicRights visibility) {
-        this.groups = groups;
-        this.images = images;
-        this.visibility = visibility;
-    }
-
+        ApiHandler<ConsumerGroupHeartbeatRequestData, ConsumerGroupHeartbeatResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.CONSUMER_GROUP_HEARTBEAT;

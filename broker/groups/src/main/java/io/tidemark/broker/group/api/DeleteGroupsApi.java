@@ -24,13 +24,9 @@ import org.apache.kafka.common.resource.ResourceType;
  * DeleteGroups (key 42), versions 0 to 3: removes groups without members, and their offsets. A group that is named
  * twice is removed once.
  */
-public final class DeleteGroupsApi implements ApiHandler<DeleteGroupsRequestData, DeleteGroupsResponseData> {
-    private final GroupCoordinators groups;
-
-    public DeleteGroupsApi(GroupCoordinators groups) {
-        this.groups = groups;
-    }
-
+public record DeleteGroupsApi(GroupCoordinators groups)
+        implements
+        ApiHandler<DeleteGroupsRequestData, DeleteGroupsResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.DELETE_GROUPS;

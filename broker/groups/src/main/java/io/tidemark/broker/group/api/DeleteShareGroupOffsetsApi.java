@@ -21,15 +21,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** DeleteShareGroupOffsets (key 92), version 0: deletes the offsets of topics, of a share group without members. */
-final class DeleteShareGroupOffsetsApi
+record DeleteShareGroupOffsetsApi(GroupCoordinators groups)
         implements
-            ApiHandler<DeleteShareGroupOffsetsRequestData, DeleteShareGroupOffsetsResponseData> {
-    private final GroupCoordinators groups;
-
-    DeleteShareGroupOffsetsApi(GroupCoordinators groups) {
-        this.groups = groups;
-    }
-
+        ApiHandler<DeleteShareGroupOffsetsRequestData, DeleteShareGroupOffsetsResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.DELETE_SHARE_GROUP_OFFSETS;

@@ -22,21 +22,15 @@ import org.apache.kafka.common.requests.DescribeGroupsResponse;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** DescribeGroups (key 15), versions 0 to 6: the members of classic groups, and their assignments. */
-public final class DescribeGroupsApi
+public record DescribeGroupsApi(GroupCoordinators groups)
         implements
-            ApiHandler<DescribeGroupsRequestData, DescribeGroupsResponseData> {
-    private final AccessRule<DescribeGroupsRequestData, DescribeGroupsResponseData> ofGroups = new NamedResourcesRule<>(
+        ApiHandler<DescribeGroupsRequestData, DescribeGroupsResponseData> {
+    private static final AccessRule<DescribeGroupsRequestData, DescribeGroupsResponseData> OF_GROUPS = new NamedResourcesRule<>(
             ApiOperations.of(ApiKeys.DESCRIBE_GROUPS), ResourceType.GROUP,
             new Requested<>(DescribeGroupsRequestData::groups, (String group) -> group),
             Answered.list(DescribeGroupsResponseData::new, DescribeGroupsResponseData::groups,
                     DescribeGroupsResponseData::setGroups),
             DescribeGroupsResponse::groupError);
-
-    private final GroupCoordinators groups;
-
-    public DescribeGroupsApi(GroupCoordinators groups) {
-        this.groups = groups;
-    }
 
     @Override
     public ApiKeys key() {
@@ -47,7 +41,7 @@ public final class DescribeGroupsApi
     @Override
     public AccessRule<DescribeGroupsRequestData, DescribeGroupsResponseData> accessRule() {
         return (request, access) -> {
-            AccessDecision<DescribeGroupsRequestData, DescribeGroupsResponseData> decision = ofGroups.admit(
+            AccessDecision<DescribeGroupsRequestData, DescribeGroupsResponseData> decision = OF_GROUPS.admit(
                     request,
                     access);
             return request.body().includeAuthorizedOperations()

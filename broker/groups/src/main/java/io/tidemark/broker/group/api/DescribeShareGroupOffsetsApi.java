@@ -34,26 +34,14 @@ import org.apache.kafka.common.protocol.Errors;
  * DescribeShareGroupOffsets (key 90), versions 0 and 1: how far share groups have read. From version 1 on it tells how
  * many records they still have to read.
  */
-final class DescribeShareGroupOffsetsApi
+record DescribeShareGroupOffsetsApi(GroupCoordinators groups, MetadataCache images, ShareStateStore states,
+        EndOffsets ends)
         implements
-            ApiHandler<DescribeShareGroupOffsetsRequestData, DescribeShareGroupOffsetsResponseData> {
+        ApiHandler<DescribeShareGroupOffsetsRequestData, DescribeShareGroupOffsetsResponseData> {
     private static final short FIRST_WITH_LAG = 1;
 
     /** The group's partitions that have a state, or why they are not known. */
     private record Known(Errors error, PartitionSet partitions) {}
-
-    private final GroupCoordinators groups;
-    private final MetadataCache images;
-    private final ShareStateStore states;
-    private final EndOffsets ends;
-
-    DescribeShareGroupOffsetsApi(GroupCoordinators groups, MetadataCache images, ShareStateStore states,
-            EndOffsets ends) {
-        this.groups = groups;
-        this.images = images;
-        this.states = states;
-        this.ends = ends;
-    }
 
     @Override
     public ApiKeys key() {

@@ -14,13 +14,9 @@ import org.apache.kafka.common.protocol.Errors;
 /**
  * Heartbeat (key 12), versions 0 to 4: keeps a member's session alive; the response reports whether it has to rejoin.
  */
-public final class HeartbeatApi implements ApiHandler<HeartbeatRequestData, HeartbeatResponseData> {
-    private final GroupCoordinators groups;
-
-    public HeartbeatApi(GroupCoordinators groups) {
-        this.groups = groups;
-    }
-
+public record HeartbeatApi(GroupCoordinators groups)
+        implements
+        ApiHandler<HeartbeatRequestData, HeartbeatResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.HEARTBEAT;

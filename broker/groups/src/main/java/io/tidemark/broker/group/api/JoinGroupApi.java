@@ -16,13 +16,9 @@ import org.apache.kafka.common.protocol.Errors;
  * JoinGroup (key 11), versions 0 to 9: a member joins or rejoins its group. The response is delayed until all members
  * have joined, at most for the members' rebalance timeout.
  */
-public final class JoinGroupApi implements ApiHandler<JoinGroupRequestData, JoinGroupResponseData> {
-    private final GroupCoordinators groups;
-
-    public JoinGroupApi(GroupCoordinators groups) {
-        this.groups = groups;
-    }
-
+public record JoinGroupApi(GroupCoordinators groups)
+        implements
+        ApiHandler<JoinGroupRequestData, JoinGroupResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.JOIN_GROUP;

@@ -14,13 +14,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * LeaveGroup (key 13), versions 0 to 5: removes members from a group; from version 3 on several at once, static
  * members by their instance ids.
  */
-public final class LeaveGroupApi implements ApiHandler<LeaveGroupRequestData, LeaveGroupResponseData> {
-    private final GroupCoordinators groups;
-
-    public LeaveGroupApi(GroupCoordinators groups) {
-        this.groups = groups;
-    }
-
+public record LeaveGroupApi(GroupCoordinators groups)
+        implements
+        ApiHandler<LeaveGroupRequestData, LeaveGroupResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.LEAVE_GROUP;

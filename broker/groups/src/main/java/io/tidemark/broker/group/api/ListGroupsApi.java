@@ -19,13 +19,9 @@ import org.apache.kafka.common.resource.ResourceType;
  * ListGroups (key 16), versions 0 to 5: the groups that this broker coordinates; a client queries all brokers. The
  * filters for states and types ignore case.
  */
-public final class ListGroupsApi implements ApiHandler<ListGroupsRequestData, ListGroupsResponseData> {
-    private final GroupCoordinators groups;
-
-    public ListGroupsApi(GroupCoordinators groups) {
-        this.groups = groups;
-    }
-
+public record ListGroupsApi(GroupCoordinators groups)
+        implements
+        ApiHandler<ListGroupsRequestData, ListGroupsResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.LIST_GROUPS;

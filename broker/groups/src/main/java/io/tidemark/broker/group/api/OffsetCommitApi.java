@@ -26,17 +26,11 @@ import org.apache.kafka.common.requests.OffsetCommitRequest;
  * OffsetCommit (key 8), versions 2 to 10: commits a group's offsets. Partitions that do not exist get an error each;
  * the other offsets are committed together, or not at all. From version 10 on topics are identified by id.
  */
-public final class OffsetCommitApi implements ApiHandler<OffsetCommitRequestData, OffsetCommitResponseData> {
+public record OffsetCommitApi(GroupCoordinators groups, MetadataCache images)
+        implements
+        ApiHandler<OffsetCommitRequestData, OffsetCommitResponseData> {
     private static final short FIRST_WITH_MEMBER_EPOCHS = 9;
     private static final short FIRST_WITH_IDS = 10;
-
-    private final GroupCoordinators groups;
-    private final MetadataCache images;
-
-    public OffsetCommitApi(GroupCoordinators groups, MetadataCache images) {
-        this.groups = groups;
-        this.images = images;
-    }
 
     @Override
     public ApiKeys key() {

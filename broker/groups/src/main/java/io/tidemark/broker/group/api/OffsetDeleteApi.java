@@ -29,15 +29,9 @@ import org.apache.kafka.common.protocol.Errors;
  * OffsetDelete (key 47), version 0: deletes a group's offsets of topics that none of its members subscribes to
  * (KIP-496).
  */
-public final class OffsetDeleteApi implements ApiHandler<OffsetDeleteRequestData, OffsetDeleteResponseData> {
-    private final GroupCoordinators groups;
-    private final MetadataCache images;
-
-    public OffsetDeleteApi(GroupCoordinators groups, MetadataCache images) {
-        this.groups = groups;
-        this.images = images;
-    }
-
+public record OffsetDeleteApi(GroupCoordinators groups, MetadataCache images)
+        implements
+        ApiHandler<OffsetDeleteRequestData, OffsetDeleteResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.OFFSET_DELETE;

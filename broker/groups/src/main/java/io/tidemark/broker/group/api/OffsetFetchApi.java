@@ -27,17 +27,11 @@ import org.apache.kafka.common.requests.OffsetFetchResponse;
  * group; from version 10 on topics are identified by id. From version 7 on a client can request stable offsets, and
  * gets UNSTABLE_OFFSET_COMMIT for a partition with an offset in an open transaction.
  */
-public final class OffsetFetchApi implements ApiHandler<OffsetFetchRequestData, OffsetFetchResponseData> {
+public record OffsetFetchApi(GroupCoordinators groups, MetadataCache images)
+        implements
+        ApiHandler<OffsetFetchRequestData, OffsetFetchResponseData> {
     private static final short FIRST_WITH_GROUPS = 8;
     private static final short FIRST_WITH_IDS = 10;
-
-    private final GroupCoordinators groups;
-    private final MetadataCache images;
-
-    public OffsetFetchApi(GroupCoordinators groups, MetadataCache images) {
-        this.groups = groups;
-        this.images = images;
-    }
 
     @Override
     public ApiKeys key() {

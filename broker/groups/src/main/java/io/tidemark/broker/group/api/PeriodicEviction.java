@@ -19,21 +19,13 @@ import org.slf4j.LoggerFactory;
  * Runs the rounds of {@link OffsetEviction} on this broker's coordinators. They follow each other closely, so that a full
  * budget does not refuse new groups while idle ones could make room. Its timer is on the metadata's shard.
  */
-final class PeriodicEviction implements OffsetEviction.Coordinators {
+record PeriodicEviction(BrokerContext context, GroupCoordinators groups, EndOffsets ends)
+        implements
+        OffsetEviction.Coordinators {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicEviction.class);
     /** Before the first round, the coordinators load and the partitions get leaders. The order of a round needs both. */
     private static final long FIRST_PAUSE_MS = 30_000;
     private static final long MIN_PAUSE_MS = 1_000;
-
-    private final BrokerContext context;
-    private final GroupCoordinators groups;
-    private final EndOffsets ends;
-
-    PeriodicEviction(BrokerContext context, GroupCoordinators groups, EndOffsets ends) {
-        this.context = context;
-        this.groups = groups;
-        this.ends = ends;
-    }
 
     void begin() {
         schedule(FIRST_PAUSE_MS);

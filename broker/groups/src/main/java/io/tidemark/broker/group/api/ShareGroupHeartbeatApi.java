@@ -13,15 +13,9 @@ import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** ShareGroupHeartbeat (key 76), version 1: the only request by which members of a share group join, stay and leave. */
-final class ShareGroupHeartbeatApi
+record ShareGroupHeartbeatApi(GroupCoordinators groups)
         implements
-            ApiHandler<ShareGroupHeartbeatRequestData, ShareGroupHeartbeatResponseData> {
-    private final GroupCoordinators groups;
-
-    ShareGroupHeartbeatApi(GroupCoordinators groups) {
-        this.groups = groups;
-    }
-
+        ApiHandler<ShareGroupHeartbeatRequestData, ShareGroupHeartbeatResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.SHARE_GROUP_HEARTBEAT;

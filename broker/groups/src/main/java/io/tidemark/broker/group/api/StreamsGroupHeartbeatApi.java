@@ -27,20 +27,9 @@ import org.jspecify.annotations.Nullable;
  * join, stay and leave (KIP-1071). Internal topics that the application lacks are created with the rights of the member
  * that asks.
  */
-public final class StreamsGroupHeartbeatApi
+record StreamsGroupHeartbeatApi(GroupCoordinators groups, MetadataCache images, ApplicationTopics topics)
         implements
-            ApiHandler<StreamsGroupHeartbeatRequestData, StreamsGroupHeartbeatResponseData> {
-    private final GroupCoordinators groups;
-    private final MetadataCache images;
-    private final ApplicationTopics topics;
-
-    StreamsGroupHeartbeatApi(GroupCoordinators groups, MetadataCache images,
-            ApplicationTopics topics) {
-        this.groups = groups;
-        this.images = images;
-        this.topics = topics;
-    }
-
+        ApiHandler<StreamsGroupHeartbeatRequestData, StreamsGroupHeartbeatResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.STREAMS_GROUP_HEARTBEAT;

@@ -15,15 +15,11 @@ import org.apache.kafka.common.protocol.Errors;
  * SyncGroup (key 14), versions 0 to 5: the leader of a group sends the assignments, and each member receives its own.
  * The responses are delayed until the assignments are committed to the log.
  */
-public final class SyncGroupApi implements ApiHandler<SyncGroupRequestData, SyncGroupResponseData> {
+public record SyncGroupApi(GroupCoordinators groups)
+        implements
+        ApiHandler<SyncGroupRequestData, SyncGroupResponseData> {
     /** From this version on members send the protocol that they expect the group to use (KIP-559). */
     private static final short FIRST_WITH_PROTOCOL = 5;
-
-    private final GroupCoordinators groups;
-
-    public SyncGroupApi(GroupCoordinators groups) {
-        this.groups = groups;
-    }
 
     @Override
     public ApiKeys key() {

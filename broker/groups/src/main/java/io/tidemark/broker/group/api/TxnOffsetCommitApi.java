@@ -41,25 +41,15 @@ import org.apache.kafka.common.resource.ResourceType;
  * the transaction by AddOffsetsToTxn; from version 5 on this request adds it (KIP-890). From version 6 on topics are
  * identified by id.
  */
-public final class TxnOffsetCommitApi
+public record TxnOffsetCommitApi(GroupCoordinators groups, MetadataCache images,
+        TransactionVerification verification)
         implements
-            ApiHandler<TxnOffsetCommitRequestData, TxnOffsetCommitResponseData> {
+        ApiHandler<TxnOffsetCommitRequestData, TxnOffsetCommitResponseData> {
     private static final short FIRST_WITH_LOADING = 2;
     private static final short FIRST_WITH_MEMBER = 3;
     private static final short FIRST_WITH_ABORTABLE = 4;
     private static final short FIRST_THAT_ADDS = 5;
     private static final short FIRST_WITH_IDS = 6;
-
-    private final GroupCoordinators groups;
-    private final MetadataCache images;
-    private final TransactionVerification verification;
-
-    public TxnOffsetCommitApi(GroupCoordinators groups, MetadataCache images,
-            TransactionVerification verification) {
-        this.groups = groups;
-        this.images = images;
-        this.verification = verification;
-    }
 
     @Override
     public ApiKeys key() {

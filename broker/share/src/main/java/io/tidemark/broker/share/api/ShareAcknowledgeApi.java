@@ -40,20 +40,10 @@ import org.apache.kafka.common.requests.ShareRequestMetadata;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** ShareAcknowledge (key 79), versions 1 to 2: with renewed locks (KIP-1222). */
-public final class ShareAcknowledgeApi
+public record ShareAcknowledgeApi(Supplier<ClusterImage> images, ShareSessions sessions,
+        SharePartitions partitions)
         implements
-            ApiHandler<ShareAcknowledgeRequestData, ShareAcknowledgeResponseData> {
-    private final Supplier<ClusterImage> images;
-    private final ShareSessions sessions;
-    private final SharePartitions partitions;
-
-    public ShareAcknowledgeApi(Supplier<ClusterImage> images, ShareSessions sessions,
-            SharePartitions partitions) {
-        this.images = images;
-        this.sessions = sessions;
-        this.partitions = partitions;
-    }
-
+        ApiHandler<ShareAcknowledgeRequestData, ShareAcknowledgeResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.SHARE_ACKNOWLEDGE;

@@ -43,7 +43,8 @@ import org.apache.kafka.common.protocol.Errors;
  *
  * @param <T> the result for one share partition
  */
-final class StateMessages<T> {
+record StateMessages<T>(short version, BiFunction<String, List<StateRequest<T>>, ApiMessage> encoder,
+        BiConsumer<ApiMessage, Results<T>> decoder, Function<T, Errors> errorOf) {
     static final StateMessages<Errors> INITIALIZE = new StateMessages<>((short) 0, StateMessages::initialize,
             (response, results) -> ((InitializeShareGroupStateResponseData) response).results()
                     .forEach(topic -> topic.partitions().forEach(each -> results.add(topic.topicId(),
@@ -73,19 +74,6 @@ final class StateMessages<T> {
     /** Collects the results in a response. */
     interface Results<T> {
         void add(Uuid topicId, int partition, T result);
-    }
-
-    private final short version;
-    private final BiFunction<String, List<StateRequest<T>>, ApiMessage> encoder;
-    private final BiConsumer<ApiMessage, Results<T>> decoder;
-    private final Function<T, Errors> errorOf;
-
-    private StateMessages(short version, BiFunction<String, List<StateRequest<T>>, ApiMessage> encoder,
-            BiConsumer<ApiMessage, Results<T>> decoder, Function<T, Errors> errorOf) {
-        this.version = version;
-        this.encoder = encoder;
-        this.decoder = decoder;
-        this.errorOf = errorOf;
     }
 
     /** Returns a message with requests for share partitions of one group. */

@@ -26,24 +26,13 @@ import org.apache.kafka.common.resource.ResourceType;
 /**
  * AddOffsetsToTxn (key 25), versions 0 to 4: adds the partition of {@code __consumer_offsets} that a group's offsets
  * are kept in to a producer's transaction, before the producer commits offsets of that group.
+ *
+ * @param creator creates {@code __consumer_offsets} when it is missing, also where clients may not create topics
  */
-public final class AddOffsetsToTxnApi
+public record AddOffsetsToTxnApi(TransactionCoordinators transactions, Supplier<ClusterImage> images,
+        TopicCreator creator)
         implements
-            ApiHandler<AddOffsetsToTxnRequestData, AddOffsetsToTxnResponseData> {
-    private final TransactionCoordinators transactions;
-    private final Supplier<ClusterImage> images;
-    private final TopicCreator creator;
-
-    /**
-     * @param creator creates {@code __consumer_offsets} when it is missing, also where clients may not create topics
-     */
-    public AddOffsetsToTxnApi(TransactionCoordinators transactions, Supplier<ClusterImage> images,
-            TopicCreator creator) {
-        this.transactions = transactions;
-        this.images = images;
-        this.creator = creator;
-    }
-
+        ApiHandler<AddOffsetsToTxnRequestData, AddOffsetsToTxnResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.ADD_OFFSETS_TO_TXN;

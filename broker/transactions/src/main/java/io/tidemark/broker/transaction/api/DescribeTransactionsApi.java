@@ -22,22 +22,16 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** DescribeTransactions (key 65), version 0: the state of transactions by transactional id (KIP-664). */
-public final class DescribeTransactionsApi
+public record DescribeTransactionsApi(TransactionCoordinators transactions)
         implements
-            ApiHandler<DescribeTransactionsRequestData, DescribeTransactionsResponseData> {
-    private final AccessRule<DescribeTransactionsRequestData, DescribeTransactionsResponseData> ofIds = new NamedResourcesRule<>(
+        ApiHandler<DescribeTransactionsRequestData, DescribeTransactionsResponseData> {
+    private static final AccessRule<DescribeTransactionsRequestData, DescribeTransactionsResponseData> OF_IDS = new NamedResourcesRule<>(
             AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID,
             new Requested<>(DescribeTransactionsRequestData::transactionalIds, (String id) -> id),
             Answered.list(DescribeTransactionsResponseData::new,
                     DescribeTransactionsResponseData::transactionStates,
                     DescribeTransactionsResponseData::setTransactionStates),
             (id, error) -> new TransactionState().setTransactionalId(id).setErrorCode(error.code()));
-
-    private final TransactionCoordinators transactions;
-
-    public DescribeTransactionsApi(TransactionCoordinators transactions) {
-        this.transactions = transactions;
-    }
 
     @Override
     public ApiKeys key() {
@@ -49,7 +43,7 @@ public final class DescribeTransactionsApi
     */
     @Override
     public AccessRule<DescribeTransactionsRequestData, DescribeTransactionsResponseData> accessRule() {
-        return (request, access) -> ofIds.admit(request, access).changing(request.body(),
+        return (request, access) -> OF_IDS.admit(request, access).changing(request.body(),
                 response -> visible(response, access.quietly()));
     }
 

@@ -15,13 +15,9 @@ import org.apache.kafka.common.protocol.Errors;
  * EndTxn (key 26), versions 0 to 5: commits or aborts a transaction. From version 5 on the response contains the
  * producer's next epoch (KIP-890).
  */
-public final class EndTxnApi implements ApiHandler<EndTxnRequestData, EndTxnResponseData> {
-    private final TransactionCoordinators transactions;
-
-    public EndTxnApi(TransactionCoordinators transactions) {
-        this.transactions = transactions;
-    }
-
+public record EndTxnApi(TransactionCoordinators transactions)
+        implements
+        ApiHandler<EndTxnRequestData, EndTxnResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.END_TXN;

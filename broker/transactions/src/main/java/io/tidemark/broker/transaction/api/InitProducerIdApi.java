@@ -24,19 +24,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If no id is available in time, the client gets COORDINATOR_LOAD_IN_PROGRESS, and retries.
  */
-public final class InitProducerIdApi
+public record InitProducerIdApi(ProducerIdBlocks ids, TransactionCoordinators transactions)
         implements
-            ApiHandler<InitProducerIdRequestData, InitProducerIdResponseData> {
+        ApiHandler<InitProducerIdRequestData, InitProducerIdResponseData> {
     private static final long NO_ID = -1;
     private static final short NO_EPOCH = -1;
-
-    private final ProducerIdBlocks ids;
-    private final TransactionCoordinators transactions;
-
-    public InitProducerIdApi(ProducerIdBlocks ids, TransactionCoordinators transactions) {
-        this.ids = ids;
-        this.transactions = transactions;
-    }
 
     @Override
     public ApiKeys key() {

@@ -27,19 +27,13 @@ import org.jspecify.annotations.Nullable;
  * ListTransactions (key 66), versions 0 to 2: the transactions that this broker coordinates. A pattern must match the
  * whole transactional id. A request that selects too many gets POLICY_VIOLATION, and needs a filter.
  */
-public final class ListTransactionsApi
+public record ListTransactionsApi(TransactionCoordinators transactions)
         implements
-            ApiHandler<ListTransactionsRequestData, ListTransactionsResponseData> {
+        ApiHandler<ListTransactionsRequestData, ListTransactionsResponseData> {
     /** The most transactions in a response. A shard encodes it, and counts as stuck if that takes a second. */
     private static final int MAX_LISTED = 250_000;
     /** The size of a pattern times the length of all ids. It admits a usual pattern on millions of ids. */
     private static final long MAX_MATCH_WORK = 10_000_000_000L;
-
-    private final TransactionCoordinators transactions;
-
-    public ListTransactionsApi(TransactionCoordinators transactions) {
-        this.transactions = transactions;
-    }
 
     @Override
     public ApiKeys key() {

@@ -34,18 +34,12 @@ import org.apache.kafka.common.protocol.Errors;
  * broker leads. Sent by transaction coordinators, and by administrators to abort a hanging transaction (KIP-664). The
  * response is sent when all markers are committed or have failed.
  */
-public final class WriteTxnMarkersApi
+public record WriteTxnMarkersApi(MarkerAppends markers)
         implements
-            ApiHandler<WriteTxnMarkersRequestData, WriteTxnMarkersResponseData> {
+        ApiHandler<WriteTxnMarkersRequestData, WriteTxnMarkersResponseData> {
     /** One marker for one partition, and its result in the response. */
     private record MarkerAppend(TopicPartition partition, TransactionEnd end,
             WritableTxnMarkerPartitionResult result) {}
-
-    private final MarkerAppends markers;
-
-    public WriteTxnMarkersApi(MarkerAppends markers) {
-        this.markers = markers;
-    }
 
     @Override
     public ApiKeys key() {

@@ -30,24 +30,15 @@ import org.jspecify.annotations.Nullable;
  * <p>UNKNOWN_TOPIC_OR_PARTITION is reported only when the partition was deleted, or has become a mirror's copy,
  * according to this broker's own metadata, in which every partition that the coordinator's records name was writable
  * once. A leader that returns the error may only be behind with its metadata.
+ *
+ * @param peers not those of {@link TransactionVerifier}, whose requests would queue behind markers that wait for
+ *             replicas
  */
-public final class MarkerSender implements MarkerWriter {
+public record MarkerSender(Supplier<ClusterImage> images, Peers peers) implements MarkerWriter {
     /** How long a leader may take to respond, in milliseconds: longer than it waits for the replicas. */
     static final int TIMEOUT_MS = MarkerAppends.TIMEOUT_MS + 2_500;
 
     private static final short VERSION = 2;
-
-    private final Supplier<ClusterImage> images;
-    private final Peers peers;
-
-    /**
-     * @param peers not those of {@link TransactionVerifier}, whose requests would queue behind markers that wait for
-     *             replicas
-     */
-    public MarkerSender(Supplier<ClusterImage> images, Peers peers) {
-        this.images = images;
-        this.peers = peers;
-    }
 
     @Override
     public void write(TransactionEnd end, Set<TopicPartition> partitions,

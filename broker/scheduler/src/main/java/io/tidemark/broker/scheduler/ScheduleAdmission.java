@@ -3,8 +3,10 @@ package io.tidemark.broker.scheduler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.TopicRights;
 import io.tidemark.broker.api.records.ScheduleValidation;
+import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.BatchValidation.Invalid;
 import io.tidemark.broker.produce.BatchValidation.InvalidRecord;
+import io.tidemark.broker.produce.BatchValidation.Valid;
 import io.tidemark.broker.produce.RecordChecks;
 import io.tidemark.broker.produce.SchemaValidation;
 import io.tidemark.broker.scheduler.TargetTopics.TargetTopic;
@@ -18,6 +20,7 @@ import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses at the write what could not be delivered. It checks the headers, then the producer's rights, and only then the
- * targets, so that a refusal tells nothing about a hidden topic. {@link ScheduleAppend} has the last word. Thread-safe.
+ * targets, so that a refusal tells nothing about a hidden topic. {@code ScheduleAppend} has the last word. Thread-safe.
  */
 public final class ScheduleAdmission implements ScheduleValidation {
     static final int MAX_TARGETS = 1_000;
@@ -105,7 +108,7 @@ public final class ScheduleAdmission implements ScheduleValidation {
     }
 
     /** Returns whether the partition is a copy, which has no scheduler and refuses every write. */
-    static boolean isReadOnly(Partition leader) {
+    private static boolean isReadOnly(Partition leader) {
         PartitionRegistration registration = leader.registration();
         return registration != null && registration.isReadOnly();
     }
@@ -265,5 +268,89 @@ public final class ScheduleAdmission implements ScheduleValidation {
                     .toList()))
                     .or(() -> refusal);
         });
+    }
+
+    /**
+     * The last step of a batch's admission, in the task that appends it. Only then is it certain which schedules the
+     * batch replaces or cancels. Owned by the shard.
+     *
+     * @param writable whether the producer may write to a topic, for those that the admission has asked about; null without an
+     *     authorizer
+     * @param writer null if none is to be stored
+     */
+    private record ScheduleAppend(Partition leader, @Nullable PartitionScheduler scheduler,
+            @Nullable Map<String, Boolean> writable, @Nullable WriterIdentity writer) {
+        static final Invalid UNSETTLED = new Invalid(SchemaValidation.RETRY,
+                "The leader does not know yet which schedules the batch would replace or cancel.");
+        private static final Invalid FOREIGN = new Invalid(Errors.TOPIC_AUTHORIZATION_FAILED,
+                "Replacing or cancelling a schedule needs the right to write to its target. An id in the batch belongs"
+                        + " to a schedule for another topic.");
+
+        /** Returns the batch that is to be appended, or its refusal. */
+        BatchValidation complete(ByteBuffer bytes) {
+            RecordBatch header = new RecordBatch().wrap(bytes, bytes.position());
+            // Without an authorizer, only the keys of a running round matter.
+            boolean isTracked = writable != null || (scheduler != null && scheduler.parts().index().hasTaken());
+            if ((!isTracked && writer == null) || !isStorable(header, bytes))
+                return new Valid(bytes);
+            ScheduleBatch batch = new ScheduleBatch(leader.id(), bytes);
+            if (!isTracked)
+                return withWriter(batch);
+            if (scheduler == null || !scheduler.parts().replay().isLoaded() || !scheduler.parts().appendsAtOnce())
+                return UNSETTLED;
+            SchedulerParts parts = scheduler.parts();
+            Optional<Invalid> refusal = writable == null ? Optional.empty() : checkRights(parts, batch, writable);
+            BatchValidation result = refusal.isPresent() ? refusal.get() : withWriter(batch);
+            if (result instanceof Valid)
+                track(parts, batch, leader.log().nextOffset() + header.recordCount());
+            return result;
+        }
+
+        /** The log refuses or only acknowledges any other batch. A damaged one must not get a new checksum. */
+        private boolean isStorable(RecordBatch header, ByteBuffer bytes) {
+            return !isReadOnly(leader) && header.isIntact() && !leader.log().isDuplicate(bytes);
+        }
+
+        /** Returns the targets of the schedules that a batch would replace or cancel now. */
+        static Set<String> formerTargets(SchedulerParts parts, ScheduleBatch batch) {
+            Set<String> targets = new HashSet<>();
+            batch.forEach(record -> targetsOf(parts, ScheduleId.of(record.key())).forEach(targets::add));
+            return targets;
+        }
+
+        private static Stream<String> targetsOf(SchedulerParts parts, ScheduleId id) {
+            return Stream.concat(parts.index().targetsOf(id), parts.replay().unreplayed().targetsOf(id).stream());
+        }
+
+        /** The refusal names no target, which the producer may have no right to know. */
+        private static Optional<Invalid> checkRights(SchedulerParts parts, ScheduleBatch batch,
+                Map<String, Boolean> writable) {
+            Set<Invalid> refusals = new HashSet<>();
+            batch.forEach(record -> {
+                ScheduleId id = ScheduleId.of(record.key());
+                // A key that was just cancelled is free once that is replayed.
+                targetsOf(parts, id).filter(each -> !writable.getOrDefault(each, false))
+                        .forEach(each -> refusals.add(writable.containsKey(each)
+                                && !parts.replay().unreplayed().isCancelled(id) ? FOREIGN : UNSETTLED));
+            });
+            return Stream.of(FOREIGN, UNSETTLED).filter(refusals::contains).findFirst();
+        }
+
+        private BatchValidation withWriter(ScheduleBatch batch) {
+            return writer == null ? new Valid(batch.bytes())
+                    : batch.withWriter(writer, leader.log().config().acceptance().maxMessageBytes());
+        }
+
+        /** A tombstone for an unknown key changes nothing, and is not counted by the budget. */
+        private static void track(SchedulerParts parts, ScheduleBatch batch, long endOffset) {
+            UnreplayedWrites unreplayed = parts.replay().unreplayed();
+            batch.forEach(record -> {
+                ScheduleId id = ScheduleId.of(record.key());
+                if (!record.isTombstone())
+                    unreplayed.add(id, Schedule.of(record).topic(), endOffset);
+                else if (parts.index().get(id) != null || unreplayed.contains(id))
+                    unreplayed.add(id, null, endOffset);
+            });
+        }
     }
 }

@@ -41,9 +41,8 @@ public record DescribeGroupsApi(GroupCoordinators groups)
     @Override
     public AccessRule<DescribeGroupsRequestData, DescribeGroupsResponseData> accessRule() {
         return (request, access) -> {
-            AccessDecision<DescribeGroupsRequestData, DescribeGroupsResponseData> decision = OF_GROUPS.admit(
-                    request,
-                    access);
+            AccessDecision<DescribeGroupsRequestData, DescribeGroupsResponseData> decision = OF_GROUPS
+                    .admit(request, access);
             return request.body().includeAuthorizedOperations()
                     ? decision.changing(request.body(), response -> withOperations(response, access))
                     : decision;

@@ -99,8 +99,8 @@ public final class StreamsGroups implements GroupMembers {
     // ---- what offsets need to know
 
     /**
-     * Checks a commit. A member may be some epochs behind, if it has had the tasks that read all these partitions since:
-     * then nobody else can have processed them.
+     * Checks a commit. A member may be some epochs behind, if it has had the tasks that read all these partitions
+     * since: then nobody else can have processed them.
      */
     @Override
     public Errors mayCommit(String groupId, Committer committer,

@@ -56,15 +56,12 @@ record TaskRebalance(StreamsConfigs configs) {
                                 && live.offsets(memberId).isComplete(each.getKey(), acceptableLag));
     }
 
-    /** A group without members has nothing to distribute, so it need not wait. */
+    /** A new group first waits for further members, unless it has none and so nothing to distribute. */
     private boolean isDue(StreamsChange change, LiveApplication live,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         StoredStreamsGroup group = change.group();
-        if (group.targetEpoch() >= group.epoch())
-            return false;
-        long sinceMs = step.wallMs() - group.target().timestampMs();
-        return group.members().isEmpty() || (live.awaitsMembersForMs(step.nowMs()) == 0
-                && (sinceMs < 0 || sinceMs >= configs.common().assignmentIntervalMs(change.groupId())));
+        return group.isDistributionDue(step.wallMs(), configs.common().assignmentIntervalMs(change.groupId()))
+                && (group.members().isEmpty() || live.awaitsMembersForMs(step.nowMs()) == 0);
     }
 
     /** While topics are missing, nobody has tasks. */

@@ -45,7 +45,9 @@ final class QueueReceiver {
     private static final int GRACE_MS = 2_000;
     private static final int IDLE_MS = 30_000;
 
-    /** A leader finds nothing while it loads the group's state, so for this long a new session may have missed records. */
+    /**
+     * A leader finds nothing while it loads the group's state, so for this long a new session may have missed records.
+     */
     static final int LOAD_MS = 1_000;
 
     /** The partitions of a topic that one broker leads. */
@@ -223,7 +225,9 @@ final class QueueReceiver {
         private static final int WATCH_MS = 5_000;
         private static final int PAUSE_MS = 250;
 
-        /** Nor does it find the records that it must first read from a disk, or decode for their keys. */
+        /**
+         * For this long a leader may miss the records that it must first read from a disk, or decode for their keys.
+         */
         private static final int READ_MS = 50;
 
         private enum SessionState {

@@ -7,7 +7,6 @@ import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.partition.AcknowledgeType;
-import io.tidemark.broker.share.partition.DetachedSettlement;
 import io.tidemark.broker.share.partition.SharePartitions;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.status.LockedRecord;
@@ -76,8 +75,7 @@ record SettleOperation(SharePartitions partitions) {
             done.accept(_ -> Errors.NOT_LEADER_OR_FOLLOWER);
         else
             partitions.dispatch(found,
-                    on -> new DetachedSettlement(on, request.getGroup(), found, owner,
-                            type).apply(offsets, done),
+                    on -> on.acknowledgeDetached(request.getGroup(), owner, found, type, offsets, done),
                     () -> done.accept(_ -> Errors.REQUEST_TIMED_OUT));
     }
 

@@ -26,6 +26,7 @@ import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.task.Countdown;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,13 +135,13 @@ public record ShareFetchApi(Supplier<ClusterImage> images, ShareSessions session
             ShareSession session, Predicate<String> mayRead, Responder<ShareFetchResponseData> responder) {
         ShareFetchRequestData body = request.body();
         List<AcknowledgementBatches> acknowledged = acknowledged(body, session);
-        SessionPartitions named = new SessionPartitions(session.inTurn(), partitions, mayRead);
-        if (named.unknownCount() > MAX_UNKNOWN_PARTITIONS || !session.tryCharge()) {
+        SessionPartitions named = new SessionPartitions(session.inTurn(), mayRead);
+        if (named.unknownCount > MAX_UNKNOWN_PARTITIONS || !session.tryCharge()) {
             session.end();
             responder.respond(refusal(Errors.SHARE_SESSION_LIMIT_REACHED));
             return;
         }
-        ShareFetchAnswer answer = new ShareFetchAnswer( request, session.groupId());
+        ShareFetchAnswer answer = new ShareFetchAnswer(request, session.groupId());
         Countdown pending = new Countdown(2, () -> responder.respond(answer.build()));
         acknowledged.forEach(each -> each.refuse(named.errorOf(each.partition())));
         AcknowledgementBatches.applyAll(partitions, session.id(), acknowledged, results -> {
@@ -211,7 +212,7 @@ public record ShareFetchApi(Supplier<ClusterImage> images, ShareSessions session
     private void fetch(ApiRequest<ShareFetchRequestData> request, ConnectionShareSessions own,
             ShareSession session, SessionPartitions named, ShareFetchAnswer answer, Countdown pending) {
         ShareFetchRequestData body = request.body();
-        answer.refused = named.errors();
+        answer.refused = named.errors;
         OptionalLong owner = DetachedFetch.isRequested(request) ? DetachedFetch.ownerOf(request)
                 : OptionalLong.of(session.id());
         if (owner.isEmpty()) {
@@ -230,12 +231,67 @@ public record ShareFetchApi(Supplier<ClusterImage> images, ShareSessions session
     }
 
     /**
+     * The partitions of a share session, sorted for one request into those that its client can read and those with an
+     * error. The latter stay in the session, since clients name a partition only once. Not thread-safe.
+     */
+    private final class SessionPartitions {
+        private final Map<SharePartitionId, TopicIdPartition> readable = new LinkedHashMap<>();
+        private final Map<SharePartitionId, Errors> errors = new LinkedHashMap<>();
+        /** How many partitions of the session did not exist. */
+        private int unknownCount;
+
+        SessionPartitions(List<SharePartitionId> all, Predicate<String> mayRead) {
+            Map<String, Boolean> rights = new HashMap<>();
+            for (SharePartitionId each : all) {
+                TopicIdPartition found = partitions.find(each);
+                String topic = found == null ? partitions.topicName(each.topicId()) : found.topic();
+                if (found == null)
+                    unknownCount++;
+                if (topic == null)
+                    errors.put(each, Errors.UNKNOWN_TOPIC_ID);
+                else if (!rights.computeIfAbsent(topic, mayRead::test))
+                    errors.put(each, Errors.TOPIC_AUTHORIZATION_FAILED);
+                else if (found == null)
+                    errors.put(each, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+                else
+                    readable.put(each, found);
+            }
+            // The other partitions could hold up the response, so they fail too.
+            if (readable.values().stream().anyMatch(partitions::isHandedOver)) {
+                readable.keySet().forEach(each -> errors.put(each, Errors.NOT_LEADER_OR_FOLLOWER));
+                readable.clear();
+            }
+        }
+
+        /** Removes a partition that the client has forgotten. */
+        void remove(SharePartitionId partition) {
+            readable.remove(partition);
+            errors.remove(partition);
+        }
+
+        /** Returns the partitions without an error, in the session's order. */
+        List<TopicIdPartition> readable() {
+            return List.copyOf(readable.values());
+        }
+
+        /** Returns the partitions that the client may not read. */
+        List<SharePartitionId> denied() {
+            return errors.keySet().stream().filter(each -> errorOf(each) == Errors.TOPIC_AUTHORIZATION_FAILED)
+                    .toList();
+        }
+
+        Errors errorOf(SharePartitionId partition) {
+            return errors.getOrDefault(partition, Errors.NONE);
+        }
+    }
+
+    /**
      * The parts of the response to a ShareFetch: the results of the acknowledgements, and the records. Each part is set
      * once, by the thread that knows it; the response is built after both.
      */
     private final class ShareFetchAnswer {
-        private static final String NO_STATE = "The share group has no state for this partition: it does not subscribe to the"
-                + " topic, or its state was deleted.";
+        private static final String NO_STATE = "The share group has no state for this partition: it does not"
+                + " subscribe to the topic, or its state was deleted.";
 
         private final ApiRequest<ShareFetchRequestData> request;
         private final String groupId;

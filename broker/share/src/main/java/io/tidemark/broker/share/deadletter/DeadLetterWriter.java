@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -63,6 +64,9 @@ public final class DeadLetterWriter implements DeadLetters {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterWriter.class);
 
+    /** @param why the cause and the remedy, in sentences */
+    private record Obstacle(PendingLetters letters, String why) {}
+
     private final Shard shard;
     private final MetadataCache images;
     private final DeadLetterTopics topics;
@@ -73,12 +77,14 @@ public final class DeadLetterWriter implements DeadLetters {
     private final DeadLetterCounts counts;
     private final LogLimiter<String> warnings;
     private final CopyBudget budget = new CopyBudget();
-    private final LetterObstacles obstacles = new LetterObstacles();
     private final TopicCreator creator;
     private final Map<TopicIdPartition, LetterQueue> queues = new HashMap<>();
 
     /** The letters that wait while their topic is being created, by its name. */
     private final Map<String, List<PendingLetters>> awaitingTopics = new HashMap<>();
+
+    /** The latest obstacle of each share partition that has pending letters. Any thread may read it. */
+    private final Map<SharePartitionId, Obstacle> obstacles = new ConcurrentHashMap<>();
 
     /**
      * Creates a writer without letters.
@@ -109,7 +115,7 @@ public final class DeadLetterWriter implements DeadLetters {
 
     /** Returns why letters of a share partition cannot be written, with the remedy. Safe on any thread. */
     public Optional<String> obstacle(SharePartitionId partition) {
-        return obstacles.of(partition);
+        return Optional.ofNullable(obstacles.get(partition)).map(Obstacle::why);
     }
 
     @Override
@@ -130,9 +136,9 @@ public final class DeadLetterWriter implements DeadLetters {
     private void route(PendingLetters letters) {
         switch (topics.of(letters.records())) {
             // The next leader finds the records as they are, and gives them up again.
-            case Destination.NextLeader _ -> obstacles.remove(letters);
+            case Destination.NextLeader _ -> clearObstacle(letters);
             case Destination.None _ -> {
-                obstacles.remove(letters);
+                clearObstacle(letters);
                 letters.end();
             }
             case Destination.Missing(CreatableTopic topic) -> create(topic, letters);
@@ -158,8 +164,18 @@ public final class DeadLetterWriter implements DeadLetters {
         warn("Share group %s is holding records that it cannot dead-letter"
                 .formatted(ConfigKey.quote(letters.groupId())), why);
         counts.failed(letters.groupId());
-        obstacles.put(letters, why);
+        setObstacle(letters, why);
         shard.schedule(HOLD_MS, () -> route(letters));
+    }
+
+    private void setObstacle(PendingLetters letters, String why) {
+        obstacles.put(letters.records().partition(), new Obstacle(letters, why));
+    }
+
+    /** Keeps the obstacle of other letters of the same share partition. */
+    private void clearObstacle(PendingLetters letters) {
+        obstacles.computeIfPresent(letters.records().partition(),
+                (_, known) -> known.letters().equals(letters) ? null : known);
     }
 
     /** @param subject what the warning is about, such as a group; it begins the line */
@@ -173,8 +189,8 @@ public final class DeadLetterWriter implements DeadLetters {
     }
 
     /**
-     * The letters for one partition of a dead-letter topic. One batch at a time is built and sent; what comes meanwhile is in
-     * the next one.
+     * The letters for one partition of a dead-letter topic. One batch at a time is built and sent; what comes meanwhile
+     * is in the next one.
      */
     final class LetterQueue {
         /** The maximum number of letters in a batch. */
@@ -377,7 +393,7 @@ public final class DeadLetterWriter implements DeadLetters {
             maxLetters = Math.min(MAX_LETTERS, 2 * maxLetters);
             for (LetterBatch.Part each : batch.parts()) {
                 counts.written(each.letters().groupId(), each.count());
-                obstacles.remove(each.letters());
+                clearObstacle(each.letters());
                 each.letters().endedBelow(each.endOffset());
             }
             putBack(batch);
@@ -404,7 +420,7 @@ public final class DeadLetterWriter implements DeadLetters {
                 String why = "%s is not accepting records: %s. %s".formatted(partition.topicPartition(),
                         describe(result), remedy(result.error()));
                 warn("Share groups are waiting for their dead-letter topic", why);
-                batch.parts().forEach(each -> obstacles.put(each.letters(), why));
+                batch.parts().forEach(each -> setObstacle(each.letters(), why));
             }
             putBack(batch);
             shard.schedule(pauseMs, this::begin);

@@ -54,7 +54,7 @@ final class FetchReads {
         if (!wish.allowsLastDelivery() && records.isLastChanceNext(rules))
             return TakenRecords.deferred();
         if (ordered != null)
-            return ordered.takeByKey( wish, maxBytes, rules);
+            return ordered.takeByKey(wish, maxBytes, rules);
         OptionalLong from = records.nextReadable(rules);
         isFull = from.isEmpty();
         return isFull ? null : takeWholeBatches(wish, maxBytes, from.orElseThrow(), rules);
@@ -134,8 +134,8 @@ final class FetchReads {
     }
 
     /**
-     * The reads of a share partition whose group is ordered by key. A fetch never waits for one: it admits and gets what is
-     * decoded, and starts the read that the next fetch needs.
+     * The reads of a share partition whose group is ordered by key. A fetch never waits for one: it admits and gets
+     * what is decoded, and starts the read that the next fetch needs.
      */
     private final class OrderedReads {
         /** How many offsets are read for their keys at once, and how many for a record that has left the cache. */
@@ -166,9 +166,9 @@ final class FetchReads {
         // ---- admitting
 
         /**
-         * Admits cached records until as many are ready as a fetch wants. Unless it is strict, a fetch that finds any room may
-         * exceed the limit of locks a little, as it would by a whole batch. Otherwise the room that one consumer has made would
-         * be split among all that wait, and deliveries would get ever smaller.
+         * Admits cached records until as many are ready as a fetch wants. Unless it is strict, a fetch that finds any
+         * room may exceed the limit of locks a little, as it would by a whole batch. Otherwise the room that one
+         * consumer has made would be split among all that wait, and deliveries would get ever smaller.
          */
         void admit(Acquisition wish, DeliveryRules rules) {
             boolean mayExceed = !wish.isStrict() && admission.room(rules) > 0;

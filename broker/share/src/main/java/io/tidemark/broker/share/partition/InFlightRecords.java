@@ -468,7 +468,8 @@ final class InFlightRecords {
                 oldestMs = Math.max(oldestMs, nowMs - condition.sinceMs());
             else if (condition.phase() != Phase.AVAILABLE && condition.phase() != Phase.BACKING_OFF)
                 continue;
-            countDeliveries(deliveries, Math.min(condition.deliveryCount(), NodeStatusApi.MAX_DELIVERIES), run.count());
+            countDeliveries(deliveries, Math.min(condition.deliveryCount(), NodeStatusApi.MAX_DELIVERIES),
+                    run.count());
         }
         return new InFlightSummary(startOffset, endOffset, counts, backlog(rules),
                 oldestMs < 0 ? OptionalLong.empty() : OptionalLong.of(oldestMs), deliveries,

@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.partition;
 
+import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.share.SharePartitionId;
@@ -8,13 +9,17 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -153,6 +158,41 @@ public final class ShardSharePartitions {
         else
             callback.accept(replicas.find(id) instanceof PartitionLookup.Hosted(Partition hosted)
                     && hosted.isLeader() ? Errors.INVALID_RECORD_STATE : errorOf(id));
+    }
+
+    /**
+     * Acknowledges records that one of the {@link DetachedLocks} holds. Unlike a session's, each record has a result of
+     * its own, and NONE always means that this lock has held it.
+     *
+     * @param done called once, on the shard, with the result for each offset
+     */
+    public void acknowledgeDetached(String groupId, long owner, TopicIdPartition id, AcknowledgeType type,
+            SortedSet<Long> offsets, Consumer<LongFunction<Errors>> done) {
+        shard().requireOwner(this);
+        // A new leader takes a record that it has not given out yet for an invalid request.
+        BiConsumer<List<Long>, Consumer<Errors>> apply = (some, callback) -> acknowledge(groupId, owner, id,
+                some.stream().map(offset -> new Acknowledgement(offset, offset, type)).toList(),
+                error -> callback.accept(error == Errors.INVALID_REQUEST ? Errors.INVALID_RECORD_STATE : error));
+        // A session's acknowledgement below the start offset would be confirmed without effect.
+        SharePartition partition = open.get(key(groupId, id));
+        long startOffset = partition == null ? 0 : partition.startOffset();
+        List<Long> inFlight = offsets.stream().filter(offset -> offset >= startOffset).toList();
+        apply.accept(inFlight, error -> {
+            if (error == Errors.INVALID_RECORD_STATE && inFlight.size() > 1)
+                acknowledgeEach(inFlight, apply, done);
+            else
+                done.accept(offset -> offset < startOffset ? Errors.INVALID_RECORD_STATE : error);
+        });
+    }
+
+    /** Goes backwards, so that the start offset does not pass a record before its turn. */
+    private static void acknowledgeEach(List<Long> offsets, BiConsumer<List<Long>, Consumer<Errors>> apply,
+            Consumer<LongFunction<Errors>> done) {
+        FanOut.<Long, Errors>run(offsets.reversed(), (offset, result) -> apply.accept(List.of(offset), result),
+                results -> done.accept(offset -> {
+                    int index = Collections.binarySearch(offsets, offset);
+                    return index < 0 ? Errors.INVALID_RECORD_STATE : results.reversed().get(index);
+                }));
     }
 
     void forEachOpen(String groupId, List<TopicIdPartition> partitions, Consumer<SharePartition> action) {

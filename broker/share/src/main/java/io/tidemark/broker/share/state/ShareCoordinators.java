@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -35,9 +36,17 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class ShareCoordinators {
+    private record Round(long brokerEpoch, long number) {
+        boolean isBefore(Round other) {
+            return brokerEpoch == other.brokerEpoch ? number < other.number : brokerEpoch < other.brokerEpoch;
+        }
+    }
+
     private final CoordinatorRuntime<ShareStateMachine, ShareStates, ShareRecord> runtime;
     private final MetadataCache images;
-    private final RequestRounds rounds;
+
+    /** The newest round of each broker, for as long as this process runs: requests cannot outlive its connections. */
+    private final Map<Integer, Round> newestRounds = new ConcurrentHashMap<>();
 
     /**
      * Creates coordinators that start when this broker begins to lead their partitions.
@@ -48,7 +57,6 @@ public final class ShareCoordinators {
     public ShareCoordinators(NodeConfig config, ReplicaHost replicas, MetadataCache images, Clock clock,
             Executor io, MemoryBudget budget) {
         this.images = images;
-        rounds = new RequestRounds(broker -> brokerEpoch((int) broker));
         ShareCoordinatorSettings settings = ShareCoordinatorSettings.of(config);
         CompressionType compression = CompressionType
                 .forId(config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_STATE_TOPIC_COMPRESSION_CODEC));
@@ -61,11 +69,6 @@ public final class ShareCoordinators {
                         config.get(ShareCoordinatorKeys.SHARE_COORDINATOR_LOAD_BUFFER_SIZE))
                         .charging(budget, ShareStates::bytes),
                 replicas, images, clock, io);
-    }
-
-    private long brokerEpoch(int brokerId) {
-        BrokerImage broker = images.get().brokers().broker(brokerId);
-        return broker == null ? -1 : broker.epoch();
     }
 
     record ImageMetadata(Supplier<ClusterImage> images) implements StateMetadata {
@@ -139,7 +142,23 @@ public final class ShareCoordinators {
 
     private boolean isCurrent(RequestOrder order, int coordinator, ShareStateMachine machine) {
         Integer expected = order.leaderEpochs().get(coordinator);
-        return expected != null && expected == machine.leaderEpoch() && rounds.isCurrent(order);
+        return expected != null && expected == machine.leaderEpoch() && isAwaited(order);
+    }
+
+    /**
+     * A sender that gives up a request begins another round. So it may still wait for this request only if none of a
+     * later round has arrived. Must be called in the step that carries it out, so that no later request for the same
+     * share partition comes in between.
+     */
+    private boolean isAwaited(RequestOrder order) {
+        // An epoch that this broker does not know yet is refused, too: the sender repeats the request.
+        BrokerImage sender = images.get().brokers().broker(order.brokerId());
+        if (sender == null || sender.epoch() < 0 || order.brokerEpoch() > sender.epoch())
+            return false;
+        Round round = new Round(order.brokerEpoch(), order.round());
+        Round latest = newestRounds.merge(order.brokerId(), round,
+                (known, arrived) -> known.isBefore(arrived) ? arrived : known);
+        return !round.isBefore(latest);
     }
 
     private static <T> List<T> failed(List<StateRequest<T>> requests, Errors error) {

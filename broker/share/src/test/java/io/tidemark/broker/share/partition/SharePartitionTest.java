@@ -14,6 +14,7 @@ import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
 import io.tidemark.broker.share.order.Decoders;
+import io.tidemark.broker.share.partition.SharePartition.StateWriter;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.sim.SeededRandomness;

@@ -157,8 +157,8 @@ public record AddPartitionsToTxnApi(TransactionCoordinators transactions, Suppli
     // ---- access
 
     /**
-     * Producers (before version 4) need Write on the transactional id and on the topics, and may not add internal topics;
-     * if one partition is refused, none is added. Brokers need ClusterAction.
+     * Producers (before version 4) need Write on the transactional id and on the topics, and may not add internal
+     * topics; if one partition is refused, none is added. Brokers need ClusterAction.
      */
     private AccessDecision<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> admit(
             ApiRequest<AddPartitionsToTxnRequestData> request, ClientAccess access) {

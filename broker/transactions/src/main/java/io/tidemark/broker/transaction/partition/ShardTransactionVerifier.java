@@ -352,7 +352,9 @@ final class ShardTransactionVerifier {
             return results;
         }
 
-        /** This broker leads the partitions: a coordinator that does not know one of them is behind with its metadata. */
+        /**
+         * This broker leads the partitions: a coordinator that does not know one of them is behind with its metadata.
+         */
         private static Errors translate(Errors error) {
             return switch (error) {
                 case UNKNOWN_TOPIC_OR_PARTITION, OPERATION_NOT_ATTEMPTED -> Errors.COORDINATOR_LOAD_IN_PROGRESS;

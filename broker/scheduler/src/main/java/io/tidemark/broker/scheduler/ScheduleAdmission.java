@@ -274,8 +274,8 @@ public final class ScheduleAdmission implements ScheduleValidation {
      * The last step of a batch's admission, in the task that appends it. Only then is it certain which schedules the
      * batch replaces or cancels. Owned by the shard.
      *
-     * @param writable whether the producer may write to a topic, for those that the admission has asked about; null without an
-     *     authorizer
+     * @param writable whether the producer may write to a topic, for those that the admission has asked about; null
+     *     without an authorizer
      * @param writer null if none is to be stored
      */
     private record ScheduleAppend(Partition leader, @Nullable PartitionScheduler scheduler,

@@ -25,7 +25,8 @@ import org.apache.kafka.common.resource.ResourceType;
 public record DescribeGroupsApi(GroupCoordinators groups)
         implements
         ApiHandler<DescribeGroupsRequestData, DescribeGroupsResponseData> {
-    private static final AccessRule<DescribeGroupsRequestData, DescribeGroupsResponseData> OF_GROUPS = new NamedResourcesRule<>(
+    private static final AccessRule<DescribeGroupsRequestData, DescribeGroupsResponseData> OF_GROUPS =
+            new NamedResourcesRule<>(
             ApiOperations.of(ApiKeys.DESCRIBE_GROUPS), ResourceType.GROUP,
             new Requested<>(DescribeGroupsRequestData::groups, (String group) -> group),
             Answered.list(DescribeGroupsResponseData::new, DescribeGroupsResponseData::groups,

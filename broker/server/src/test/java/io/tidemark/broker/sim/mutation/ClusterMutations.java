@@ -233,7 +233,7 @@ public final class ClusterMutations {
     private static final List<Mutation> OF_SHARES = List.of(
             new Mutation("a request that its sender has given up is carried out",
                     ShareStateWriters.Runner.class, 10, SHARE + "state.ShareCoordinators",
-                    " && rounds.isCurrent(order)", ""),
+                    " && isAwaited(order)", ""),
             new Mutation("an earlier leader of a share partition may write", ShareStateWriters.Runner.class,
                     0,
                     SHARE + "state.StateRequest", "if (update.leaderEpoch() < known.leaderEpoch())",

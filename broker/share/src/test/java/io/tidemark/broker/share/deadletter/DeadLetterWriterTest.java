@@ -7,7 +7,6 @@ import static io.tidemark.broker.share.deadletter.DeadLetterFixture.SELF;
 import static io.tidemark.broker.share.deadletter.DeadLetterFixture.SOURCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.share.deadletter.DeadLetterWriter.LetterQueue;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.task.Outcome;
@@ -45,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Writes letters to partitions on the same broker. The headers are those that Kafka 4.4.0 writes. */
 class DeadLetterWriterTest {
     @RegisterExtension
-    final LoggedLines warnings = new LoggedLines(LetterQueue.class);
+    final LoggedLines warnings = new LoggedLines(DeadLetterWriter.class);
 
     private final DeadLetterFixture fixture = new DeadLetterFixture();
 

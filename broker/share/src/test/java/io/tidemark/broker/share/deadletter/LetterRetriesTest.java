@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Writes letters to partitions that broker 2 leads; the test responds for it. */
 class LetterRetriesTest {
     @RegisterExtension
-    final LoggedLines warnings = new LoggedLines(LetterQueue.class);
+    final LoggedLines warnings = new LoggedLines(DeadLetterWriter.class);
 
     @RegisterExtension
     final LoggedLines damages = new LoggedLines(RecordCopier.class);

@@ -25,7 +25,8 @@ import org.apache.kafka.common.resource.ResourceType;
 public record DescribeTransactionsApi(TransactionCoordinators transactions)
         implements
         ApiHandler<DescribeTransactionsRequestData, DescribeTransactionsResponseData> {
-    private static final AccessRule<DescribeTransactionsRequestData, DescribeTransactionsResponseData> OF_IDS = new NamedResourcesRule<>(
+    private static final AccessRule<DescribeTransactionsRequestData, DescribeTransactionsResponseData> OF_IDS =
+            new NamedResourcesRule<>(
             AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID,
             new Requested<>(DescribeTransactionsRequestData::transactionalIds, (String id) -> id),
             Answered.list(DescribeTransactionsResponseData::new,

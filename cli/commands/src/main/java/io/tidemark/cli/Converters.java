@@ -1,14 +1,16 @@
 package io.tidemark.cli;
 
+import io.tidemark.common.access.AclNames;
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.admin.access.ResourceOperations;
 import io.tidemark.common.admin.cluster.Position;
 import io.tidemark.common.admin.registry.VersionName;
 import io.tidemark.common.admin.text.DataSize;
 import io.tidemark.common.admin.text.Durations;
 import io.tidemark.common.system.SystemClock;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Iterator;
+import java.util.Set;
 import org.apache.kafka.common.acl.AclOperation;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -51,16 +53,25 @@ public final class Converters {
         }
     }
 
-    /** Also iterates over the names, which the shell completes. */
+    /**
+     * Converts the name that Kafka's tools have for an operation, such as DescribeConfigs, in any case and also with
+     * hyphens or underscores between its words. Iterates over the names, which the shell completes.
+     */
     public static final class ToOperation implements Parser<AclOperation>, Iterable<String> {
+        private static final Set<AclOperation> NAMED = EnumSet
+                .complementOf(EnumSet.of(AclOperation.UNKNOWN, AclOperation.ANY));
+
         @Override
         public AclOperation parse(String text) throws CommandException {
-            return ResourceOperations.parse(text);
+            String plain = text.replaceAll("[-_]", "");
+            return NAMED.stream().filter(operation -> AclNames.of(operation).equalsIgnoreCase(plain)).findFirst()
+                    .orElseThrow(() -> new CommandException(
+                            "There is no operation '" + text + "', but these: " + String.join(", ", this)));
         }
 
         @Override
         public Iterator<String> iterator() {
-            return ResourceOperations.names().iterator();
+            return NAMED.stream().map(AclNames::of).iterator();
         }
     }
 

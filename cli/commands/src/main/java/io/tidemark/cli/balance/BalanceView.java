@@ -1,6 +1,6 @@
 package io.tidemark.cli.balance;
 
-import io.tidemark.cli.reassign.PlanView;
+import io.tidemark.cli.reassign.PlanExecution.PlanView;
 import io.tidemark.common.admin.text.BrokerIdList;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.DataSize;

@@ -1,6 +1,6 @@
 package io.tidemark.cli.balance;
 
-import io.tidemark.cli.reassign.CopyPace;
+import io.tidemark.cli.reassign.PlanExecution.CopyPace;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.plan.BrokerLatency;
 import io.tidemark.common.admin.plan.Latencies;

@@ -1,8 +1,8 @@
 package io.tidemark.cli.cluster;
 
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.admin.cluster.ClientPurpose;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.ClusterClient.ClientPurpose;
 import io.tidemark.common.admin.cluster.PropertiesFile;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package io.tidemark.cli.reassign;
 
+import io.tidemark.cli.reassign.PlanExecution.PlanView;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.DeletedTopicsClient;

@@ -22,17 +22,11 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
 /** Sets and removes the cordons of brokers, which may be down, and waits until all running brokers show the change. */
-public final class Cordons {
+public record Cordons(ClusterClient client) {
     private static final String DIRECTORIES = "cordoned.log.dirs";
     private static final String DRAINED = "replica.rebalance.drained.brokers";
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long POLL_MS = 100;
-
-    private final ClusterClient client;
-
-    public Cordons(ClusterClient client) {
-        this.client = client;
-    }
 
     /** Cordons a broker, and keeps the directories that are cordoned by name. */
     void cordon(int id) throws CommandException {

@@ -71,6 +71,31 @@ public final class PlanExecution {
     /** When a partition that is being moved last had a leader. */
     private long copyableNanos = clock.monotonicNanos();
 
+    /** Decides how fast replicas are copied while a plan is carried out. */
+    public interface CopyPace {
+        /** The limit of each broker in bytes per second. */
+        long bytesPerSecond();
+
+        /**
+         * Takes note of an observation, after which the limit may be another one.
+         *
+         * @param partitions the partitions of all topics of which some partition is moving
+         * @param copiedPerSecond how many bytes are copied in a second now
+         */
+        void observe(Map<TopicPartition, TopicPartitionInfo> partitions, long copiedPerSecond)
+                throws CommandException;
+    }
+
+    /** Shows a plan before it is carried out. */
+    public interface PlanView {
+        void print(PrintWriter out);
+
+        void printJson(JsonLines lines);
+
+        /** What the plan changes, in a few words. */
+        String summary();
+    }
+
     /** @param commandLine the command, for its output and for errors in its options */
     public PlanExecution(ClusterClient client, MoveOptions options, CommandLine commandLine) {
         this(client, options, commandLine, null);

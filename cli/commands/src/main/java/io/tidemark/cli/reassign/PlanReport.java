@@ -1,5 +1,6 @@
 package io.tidemark.cli.reassign;
 
+import io.tidemark.cli.reassign.PlanExecution.PlanView;
 import io.tidemark.common.admin.plan.BrokerChange;
 import io.tidemark.common.admin.plan.PlannedMove;
 import io.tidemark.common.admin.plan.ReassignmentPlan;
@@ -15,17 +16,9 @@ import java.io.PrintWriter;
 import java.util.List;
 
 /** Shows a plan: what each broker gains and loses, and the partitions that move. */
-final class PlanReport implements PlanView {
+record PlanReport(ReplicaLayout layout, ReassignmentPlan plan) implements PlanView {
     /** The most partitions in a table; a file or JSON has them all. */
     private static final int MAX_ROWS = 20;
-
-    private final ReplicaLayout layout;
-    private final ReassignmentPlan plan;
-
-    PlanReport(ReplicaLayout layout, ReassignmentPlan plan) {
-        this.layout = layout;
-        this.plan = plan;
-    }
 
     @Override
     public void print(PrintWriter out) {

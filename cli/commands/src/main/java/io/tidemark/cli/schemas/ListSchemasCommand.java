@@ -4,7 +4,7 @@ import io.tidemark.cli.cluster.RegistryCommand;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.registry.RegisteredVersion;
 import io.tidemark.common.admin.registry.RegistryClient;
-import io.tidemark.common.admin.registry.VersionListing;
+import io.tidemark.common.admin.registry.RegistryClient.VersionListing;
 import io.tidemark.common.admin.registry.VersionName;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines;

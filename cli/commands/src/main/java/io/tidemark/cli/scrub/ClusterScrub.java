@@ -3,6 +3,7 @@ package io.tidemark.cli.scrub;
 import io.tidemark.common.admin.cluster.NodeStatusResult;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.DataSize;
+import io.tidemark.common.status.DamagedReplica;
 import io.tidemark.common.status.ScrubPart;
 import io.tidemark.common.status.ScrubStatus;
 import io.tidemark.common.status.StatusParts;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The progress of a scrub on all chosen nodes, from their answers. */
 final class ClusterScrub {
@@ -108,5 +110,34 @@ final class ClusterScrub {
                 DataSize.format(sum(ScrubStatus::getBytesRead)),
                 ConsoleText.count(sum(ScrubStatus::getFound), "damaged place"),
                 ConsoleText.number(sum(ScrubStatus::getHealed)));
+    }
+
+    /**
+     * What is known of one node's scrub. Immutable.
+     *
+     * @param status its last answer; null before the first one
+     * @param damaged its replicas with damage that is not repaired, up to a limit
+     * @param damagedCount how many there are in all
+     * @param problem why the node does not scrub, as a sentence about it; null if it does
+     */
+    record NodeScrub(int brokerId, @Nullable ScrubStatus status, List<DamagedReplica> damaged, int damagedCount,
+            @Nullable String problem) {
+        static NodeScrub unknown(int brokerId) {
+            return new NodeScrub(brokerId, null, List.of(), 0, null);
+        }
+
+        NodeScrub failed(String newProblem) {
+            return new NodeScrub(brokerId, status, damaged, damagedCount, newProblem);
+        }
+
+        /** Whether it has read everything. */
+        boolean isDone() {
+            return status != null && status.getDone();
+        }
+
+        /** Whether nothing more is expected from the node. */
+        boolean isOver() {
+            return problem != null || isDone();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.cli.scrub;
 
+import io.tidemark.cli.scrub.ClusterScrub.NodeScrub;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.DataSize;
 import io.tidemark.common.admin.text.Table;
@@ -10,16 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the result of a scrub. */
-final class ScrubReport {
+record ScrubReport(ClusterScrub scrub) {
     private static final int HEALED = 0;
     private static final int DAMAGE_LEFT = 1;
     private static final int INCOMPLETE = 2;
-
-    private final ClusterScrub scrub;
-
-    ScrubReport(ClusterScrub scrub) {
-        this.scrub = scrub;
-    }
 
     int exitCode() {
         if (scrub.hasDamage())

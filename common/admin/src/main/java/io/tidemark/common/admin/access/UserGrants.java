@@ -2,13 +2,13 @@ package io.tidemark.common.admin.access;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.ResourceSettings;
 import io.tidemark.common.config.key.SecurityKeys;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
@@ -44,11 +44,9 @@ public record UserGrants(AclList acls, Map<ClientQuotaEntity, Map<String, Double
     }
 
     private static boolean allowsEveryone(ClusterClient cluster) throws CommandException {
-        ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER,
-                cluster.brokers().iterator().next().idString());
-        ConfigEntry entry = cluster.await(cluster.admin().describeConfigs(List.of(broker)).all()).values()
-                .iterator().next().get(SecurityKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND.name());
-        return entry != null && Boolean.parseBoolean(entry.value());
+        return ResourceSettings
+                .read(cluster, ConfigResource.Type.BROKER, cluster.brokers().iterator().next().idString())
+                .isTrue(SecurityKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND.name());
     }
 
     public boolean isEmpty() {

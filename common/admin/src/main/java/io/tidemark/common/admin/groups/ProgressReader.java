@@ -36,25 +36,15 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 
 /** Reads the positions of groups, and what they have left to read. Owned by one thread, which it blocks. */
-public final class ProgressReader {
+public record ProgressReader(ClusterClient cluster, Clock clock, Predicate<String> isWantedTopic) {
     private static final int GROUPS_AT_ONCE = 200;
     private static final int TIMEOUT_MS = 5_000;
     /** What a range takes in a request beside its own size. */
     private static final int FRAMING_BYTES = 4;
     private static final int MAX_REQUESTS = 50;
 
-    private final ClusterClient cluster;
-    private final Clock clock;
-    private final Predicate<String> isWantedTopic;
-
     public ProgressReader(ClusterClient cluster, Clock clock) {
         this(cluster, clock, _ -> true);
-    }
-
-    public ProgressReader(ClusterClient cluster, Clock clock, Predicate<String> isWantedTopic) {
-        this.cluster = cluster;
-        this.clock = clock;
-        this.isWantedTopic = isWantedTopic;
     }
 
     /** Returns the lag of each group. It is unknown for one whose offsets cannot be read. */

@@ -1,6 +1,7 @@
 package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
+import io.tidemark.common.admin.health.ObservedCluster.ObservedFeature;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.NodeStatusResponse;
 import java.util.ArrayList;

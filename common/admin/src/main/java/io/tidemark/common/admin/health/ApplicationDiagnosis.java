@@ -6,12 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Derives findings about the topology and the tasks of a streams group; its members are judged as other consumers. */
-public final class ApplicationDiagnosis {
-    private final ObservedApplication application;
-
-    private ApplicationDiagnosis(ObservedApplication application) {
-        this.application = application;
-    }
+public record ApplicationDiagnosis(ObservedApplication application) {
 
     /** The findings, the most fundamental first. */
     public static List<HealthFinding> of(ObservedApplication application) {

@@ -1,15 +1,19 @@
 package io.tidemark.common.admin.health;
 
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.BackupPart;
 import io.tidemark.common.status.BackupStatus;
+import io.tidemark.common.status.UnfinishedRestores;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reports a backup that is failing, late, damaged or forked. These are notices, so that they never hold up a rolling restart. */
+/** Reports the state of the backup and of restores, as the brokers describe it. */
 final class BackupFindings {
     /** A point is late after two intervals and this time, as in the alert TidemarkBackupLate. */
     private static final long GRACE_MS = 600_000;
@@ -18,7 +22,10 @@ final class BackupFindings {
 
     private BackupFindings() {}
 
-    /** Only the coordinator counts: a former one still has its last problem. */
+    /**
+     * Reports a backup that is failing, late, damaged or forked. These are notices, so that they never hold up a
+     * rolling restart. A former coordinator still has its last problem, so only the present one counts.
+     */
     static List<HealthFinding> of(ObservedCluster cluster) {
         return cluster.nodes().stream()
                 .flatMap(node -> Stream.of(node.part(BackupPart.class).getBackup().getStatus())
@@ -65,5 +72,51 @@ final class BackupFindings {
                 : "its newest restore point is " + Wording.duration(status.getNewestAgeMs()) + " old";
         return new HealthFinding(code, Severity.NOTICE, Subject.CLUSTER, null, problem + "; " + newest + ".",
                 status.getProblem(), "See 'tidemark backup status'.");
+    }
+
+    /**
+     * Reports the topics that an unfinished restore leaves read-only: as a notice while the restore runs, and as a
+     * fault once it has stopped. Only the broker that runs a restore has its state, so its report counts.
+     */
+    static List<HealthFinding> ofRestores(ObservedCluster cluster) {
+        return cluster.nodes().stream().filter(node -> !node.isFenced())
+                .map(node -> node.part(BackupPart.class).getBackup().getStatus())
+                .filter(BackupStatus::hasRestores)
+                .max(Comparator.comparingInt(status -> status.getRestores().getRunningTotal()))
+                .map(BackupFindings::ofRestores).orElse(List.of());
+    }
+
+    private static List<HealthFinding> ofRestores(BackupStatus status) {
+        UnfinishedRestores restores = status.getRestores();
+        List<HealthFinding> findings = new ArrayList<>();
+        int stopped = status.getRestoringTopicCount() - restores.getRunningTotal();
+        if (stopped > 0)
+            findings.add(new HealthFinding("restoreUnfinished", Severity.DEGRADED, Subject.CLUSTER, null,
+                    "An unfinished restore leaves " + names(stopped, restores.getOthersList())
+                            + " read-only.",
+                    "The restore has failed or was interrupted, and is no longer running.",
+                    "Repeat its 'tidemark backup restore' command" + withPoint(restores.getOthersList())
+                            + ", and add --skip-damaged if objects are lost. "
+                            + "To give it up, or to restore another point instead, delete "
+                            + (stopped == 1 ? "the topic." : "the topics.")));
+        if (restores.getRunningTotal() > 0)
+            findings.add(new HealthFinding("restoreRunning", Severity.NOTICE, Subject.CLUSTER, null,
+                    "A restore is filling " + names(restores.getRunningTotal(), restores.getRunningList())
+                            + ".",
+                    "Clients cannot write there until it has finished.", ""));
+        return findings;
+    }
+
+    /** A client may not be allowed to see the names. */
+    private static String names(int count, List<UnfinishedRestores.Entry> entries) {
+        List<String> examples = entries.stream().map(UnfinishedRestores.Entry::getTopic).sorted()
+                .limit(PartitionNames.MAX_EXAMPLES).toList();
+        return examples.isEmpty() ? ConsoleText.count(count, "topic")
+                : (count == 1 ? "the topic " : "") + new PartitionNames(count, examples).counted("topic");
+    }
+
+    private static String withPoint(List<UnfinishedRestores.Entry> entries) {
+        List<String> points = entries.stream().map(UnfinishedRestores.Entry::getPoint).distinct().toList();
+        return points.size() == 1 ? " (for the point " + points.getFirst() + ")" : "";
     }
 }

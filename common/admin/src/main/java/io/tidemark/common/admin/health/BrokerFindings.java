@@ -20,14 +20,7 @@ import java.util.stream.Stream;
  * Judges brokers that do not serve, with what their absence means for partitions: one finding for all brokers in the
  * same condition, instead of one for each partition.
  */
-final class BrokerFindings {
-    private final ObservedCluster cluster;
-    private final BrokerStates brokers;
-
-    BrokerFindings(ObservedCluster cluster, BrokerStates brokers) {
-        this.cluster = cluster;
-        this.brokers = brokers;
-    }
+record BrokerFindings(ObservedCluster cluster, BrokerStates brokers) {
 
     /** The findings about brokers, in the order of their conditions. */
     List<HealthFinding> of(List<PartitionHealth> partitions) {

@@ -70,7 +70,7 @@ public final class ClusterDiagnosis {
         findings.addAll(RegistryFindings.of(cluster));
         findings.addAll(MirrorFindings.of(cluster));
         findings.addAll(BackupFindings.of(cluster));
-        findings.addAll(RestoreFindings.of(cluster));
+        findings.addAll(BackupFindings.ofRestores(cluster));
         findings.addAll(ScheduleFindings.of(cluster));
         findings.addAll(CertificateFindings.of(cluster));
         findings.addAll(RemoteStorageFindings.of(cluster));
@@ -80,8 +80,8 @@ public final class ClusterDiagnosis {
                 partitionFindings(partitions.stream().filter(each -> !isExplainedByBroker(each)).toList()));
         findings.addAll(QuorumFindings.withoutVotes(cluster));
         findings.addAll(AgreementFindings.of(cluster));
-        findings.addAll(BackpressureFindings.of(cluster, brokers));
-        findings.addAll(AcksFindings.of(cluster));
+        findings.addAll(WriterFindings.backpressure(cluster, brokers));
+        findings.addAll(WriterFindings.weakAcks(cluster));
         findings.addAll(InternalTopicFindings.of(cluster));
         findings.addAll(SingleCopyFindings.of(cluster));
         racks().ifPresent(racks -> findings.addAll(racks.findings()));
@@ -104,8 +104,8 @@ public final class ClusterDiagnosis {
         findings.addAll(ScheduleFindings.ofPartitions(cluster));
         findings.addAll(DamageFindings.of(cluster));
         findings.addAll(LossFindings.of(cluster));
-        findings.addAll(BackpressureFindings.of(cluster, brokers));
-        findings.addAll(AcksFindings.of(cluster));
+        findings.addAll(WriterFindings.backpressure(cluster, brokers));
+        findings.addAll(WriterFindings.weakAcks(cluster));
         racks().ifPresent(racks -> findings.addAll(racks.partitionFindings()));
         return findings.size() <= MAX_FINDINGS ? findings : findings.subList(0, MAX_FINDINGS);
     }

@@ -15,8 +15,7 @@ final class DamageFindings {
     /** The findings about the partitions that were read. */
     static List<HealthFinding> of(ObservedCluster cluster) {
         Map<TopicPartition, ObservedPartition> partitions = new HashMap<>();
-        cluster.partitions().forEach(each -> partitions.put(
-                new TopicPartition(each.topic(), each.partition()), each));
+        cluster.partitions().forEach(each -> partitions.put(each.id(), each));
         List<HealthFinding> findings = new ArrayList<>();
         for (ObservedNode node : cluster.nodes()) {
             List<ObservedPartition> led = new ArrayList<>();
@@ -36,23 +35,21 @@ final class DamageFindings {
     }
 
     private static HealthFinding damagedLeader(int broker, PartitionNames names) {
-        return new HealthFinding("damagedLeader", Severity.OUTAGE, Subject.broker(broker), null,
+        return HealthFinding.ofBroker("damagedLeader", Severity.OUTAGE, broker,
                 names.counted("partition") + " cannot be read completely.",
                 "Records are damaged on the disk of broker " + broker
                         + ", which leads, and no replica that can be reached has them intact.",
                 "Start the brokers that are down: the records are repaired as soon as one of them has them. If none has, "
                         + "they are lost: the log of broker " + broker
-                        + " names their offsets, and 'tidemark records delete' removes everything up to there.")
-                .about(List.of(broker)).affecting(names);
+                        + " names their offsets, and 'tidemark records delete' removes everything up to there.").affecting(names);
     }
 
     private static HealthFinding damagedFollower(int broker, PartitionNames names) {
-        return new HealthFinding("damagedReplica", Severity.DEGRADED, Subject.broker(broker), null,
+        return HealthFinding.ofBroker("damagedReplica", Severity.DEGRADED, broker,
                 "The replica of " + names.counted("partition") + " on broker " + broker
                         + " has damaged records.",
                 "No replica that can be reached has them intact, or they have just been found.",
                 "They are repaired as soon as another replica has them; 'tidemark log scrub' tries it at once. Check the disk "
-                        + "of broker " + broker + ".")
-                .about(List.of(broker)).affecting(names);
+                        + "of broker " + broker + ".").affecting(names);
     }
 }

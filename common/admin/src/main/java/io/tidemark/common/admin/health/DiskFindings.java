@@ -55,13 +55,12 @@ final class DiskFindings {
 
     private static HealthFinding failed(int broker, ObservedDirectory directory) {
         String failure = String.valueOf(directory.failure());
-        return new HealthFinding("directoryFailed", Severity.DEGRADED, Subject.broker(broker), null,
+        return HealthFinding.ofBroker("directoryFailed", Severity.DEGRADED, broker,
                 "The log directory " + directory.path() + " of broker " + broker + " has failed: "
                         + failure + (failure.endsWith(".") ? "" : "."),
                 "The replicas in it are out of service.", "Repair the disk and restart broker " + broker
                         + ", or remove the directory from its log.dirs and restart it: its replicas are then "
-                        + "replicated again.")
-                .about(List.of(broker));
+                        + "replicated again.");
     }
 
     /** How many partitions of clients a broker leads in a directory. */
@@ -71,14 +70,13 @@ final class DiskFindings {
                 .forEach(each -> here.addAll(each.replicas()));
         return cluster.partitions().stream()
                 .filter(each -> each.leader() == node.id() && !Topic.isInternal(each.topic())
-                        && here.contains(new TopicPartition(each.topic(), each.partition())))
+                        && here.contains(each.id()))
                 .count();
     }
 
     /** @param refusing how many partitions it still leads there, since no other replica in sync has room */
     private static HealthFinding full(int broker, LogDirectoryDisk disk, long refusing) {
-        return new HealthFinding("diskFull", refusing == 0 ? Severity.DEGRADED : Severity.OUTAGE,
-                Subject.broker(broker), null,
+        return HealthFinding.ofBroker("diskFull", refusing == 0 ? Severity.DEGRADED : Severity.OUTAGE, broker,
                 "The disk of broker %d with %s is full: %s of %s are free, and %s are reserved.".formatted(
                         broker,
                         disk.getDirectory(), Wording.bytes(disk.getFreeBytes()),
@@ -86,25 +84,23 @@ final class DiskFindings {
                 refusing == 0 ? "Other replicas lead its partitions meanwhile."
                         : "It refuses new records for %s that it leads, since no other replica in sync has room; producers retry."
                                 .formatted(ConsoleText.count(refusing, "partition")),
-                REMEDY + " It accepts records again as soon as there is room.").about(List.of(broker));
+                REMEDY + " It accepts records again as soon as there is room.");
     }
 
     private static HealthFinding fillsUp(int broker, LogDirectoryDisk disk) {
-        return new HealthFinding("diskFillsUp", Severity.DEGRADED, Subject.broker(broker), null,
+        return HealthFinding.ofBroker("diskFillsUp", Severity.DEGRADED, broker,
                 "The disk of broker %d with %s will be full in %s: %s of %s are free.".formatted(broker,
                         disk.getDirectory(), Wording.duration(disk.getFullInMs()),
                         Wording.bytes(disk.getFreeBytes()), Wording.bytes(disk.getTotalBytes())),
-                REFUSAL, REMEDY).about(List.of(broker));
+                REFUSAL, REMEDY);
     }
 
     private static HealthFinding nearlyFull(int broker, ObservedDirectory directory, double free) {
-        return new HealthFinding("diskNearlyFull",
-                free < MIN_FREE_SHARE ? Severity.DEGRADED : Severity.NOTICE,
-                Subject.broker(broker), null,
+        return HealthFinding.ofBroker("diskNearlyFull",
+                free < MIN_FREE_SHARE ? Severity.DEGRADED : Severity.NOTICE, broker,
                 "The disk of broker %d with %s is nearly full: %s of %s are free.".formatted(broker,
                         directory.path(), Wording.bytes(directory.usableBytes()),
                         Wording.bytes(directory.totalBytes())),
-                REFUSAL, REMEDY)
-                .about(List.of(broker));
+                REFUSAL, REMEDY);
     }
 }

@@ -28,6 +28,13 @@ public record HealthFinding(String code, Severity severity, Subject subject, @Nu
         this(code, severity, subject, sinceMs, problem, cause, remedy, List.of(), PartitionNames.NONE);
     }
 
+    /** Creates a finding about one broker, for a state whose duration is unknown. */
+    static HealthFinding ofBroker(String code, Severity severity, int broker, String problem, String cause,
+            String remedy) {
+        return new HealthFinding(code, severity, Subject.broker(broker), null, problem, cause, remedy)
+                .about(List.of(broker));
+    }
+
     HealthFinding about(List<Integer> ids) {
         return new HealthFinding(code, severity, subject, sinceMs, problem, cause, remedy, ids, partitions);
     }

@@ -142,7 +142,7 @@ final class LossFindings {
                 + "that had read further."
                 + (unsynced.isEmpty() ? ""
                         : " To sync every write, as is the default, run "
-                                + AcksFindings.command(unsynced, "flush.messages=1") + ".")
+                                + WriterFindings.configCommand(unsynced, "flush.messages=1") + ".")
                 + (brokersWith(Cause.FILES).isEmpty() ? "" : " Check the disk.") + KEPT;
     }
 }

@@ -27,15 +27,14 @@ final class MemoryFindings {
         String use = "The %s on broker %d use %s of their memory budget of %s.".formatted(
                 budget.getDescription(),
                 broker, Wording.bytes(budget.getUsedBytes()), Wording.bytes(budget.getLimitBytes()));
-        return Optional.of(new HealthFinding(isRefusing ? "memoryBudgetExhausted" : "memoryBudgetLow",
-                isRefusing ? Severity.DEGRADED : Severity.NOTICE, Subject.broker(broker), null,
+        return Optional.of(HealthFinding.ofBroker(isRefusing ? "memoryBudgetExhausted" : "memoryBudgetLow",
+                isRefusing ? Severity.DEGRADED : Severity.NOTICE, broker,
                 isRefusing
                         ? "Broker %d has refused new %s in the last minute.".formatted(broker,
                                 budget.getDescription())
                         : use,
                 isRefusing ? use + " Existing ones are served." : "At the limit it refuses new ones.",
-                remedy(budget.getKey()))
-                .about(List.of(broker)));
+                remedy(budget.getKey())));
     }
 
     private static String remedy(String key) {

@@ -92,4 +92,12 @@ public record ObservedCluster(String clusterId, List<ObservedNode> nodes, Observ
         Integer configured = minInsyncReplicas.get(partition.topic());
         return configured == null ? null : Math.min(configured, partition.replicas().size());
     }
+
+    /**
+     * A feature whose level the cluster has agreed on.
+     *
+     * @param level the cluster's level
+     * @param supported the highest level that the responding node supports
+     */
+    public record ObservedFeature(String name, int level, int supported) {}
 }

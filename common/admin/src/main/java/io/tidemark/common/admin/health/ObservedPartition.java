@@ -1,6 +1,7 @@
 package io.tidemark.common.admin.health;
 
 import java.util.List;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * A partition as the metadata describes it.
@@ -16,6 +17,10 @@ public record ObservedPartition(String topic, int partition, int leader, List<In
     public ObservedPartition {
         replicas = List.copyOf(replicas);
         isr = List.copyOf(isr);
+    }
+
+    TopicPartition id() {
+        return new TopicPartition(topic, partition);
     }
 
     public String name() {

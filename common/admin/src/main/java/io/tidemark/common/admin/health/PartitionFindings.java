@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Explains the state of partitions. Partitions in the same condition for the same causes share a finding, however many
  * they are.
  */
-final class PartitionFindings {
+record PartitionFindings(BrokerStates brokers, boolean isMetadataOld) {
     private record Alike(PartitionCondition condition, int replicas, int inSync, @Nullable Integer required,
             String causes) {
         static Alike of(PartitionHealth state) {
@@ -34,14 +34,6 @@ final class PartitionFindings {
         private static String keys(List<ReplicaCause> causes) {
             return causes.stream().map(ReplicaCause::key).sorted().collect(Collectors.joining(","));
         }
-    }
-
-    private final BrokerStates brokers;
-    private final boolean isMetadataOld;
-
-    PartitionFindings(BrokerStates brokers, boolean isMetadataOld) {
-        this.brokers = brokers;
-        this.isMetadataOld = isMetadataOld;
     }
 
     /** The findings about these partitions, the worst first; empty if all replicas are in sync. */

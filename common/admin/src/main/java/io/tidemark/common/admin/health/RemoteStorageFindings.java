@@ -21,8 +21,7 @@ final class RemoteStorageFindings {
     /** The findings about the brokers, and the partitions that were read. */
     static List<HealthFinding> of(ObservedCluster cluster) {
         Map<TopicPartition, ObservedPartition> read = new HashMap<>();
-        cluster.partitions()
-                .forEach(each -> read.put(new TopicPartition(each.topic(), each.partition()), each));
+        cluster.partitions().forEach(each -> read.put(each.id(), each));
         Function<List<TieredPartition>, PartitionNames> names = tiered -> PartitionNames
                 .of(tiered.stream().map(each -> read.get(partitionOf(each))).toList());
         List<HealthFinding> findings = new ArrayList<>();
@@ -86,30 +85,27 @@ final class RemoteStorageFindings {
     }
 
     private static HealthFinding readOnly(int broker, String reason, PartitionNames names) {
-        return new HealthFinding("remoteStorageFails", Severity.DEGRADED, Subject.broker(broker), null,
+        return HealthFinding.ofBroker("remoteStorageFails", Severity.DEGRADED, broker,
                 "Broker " + broker + " only reads from the remote storage: " + reason + ".",
                 "It uploads and deletes nothing there, and the segments that it leads stay on the disks.",
-                "Leave it so in a trial cluster that shares the store with its original.")
-                .about(List.of(broker)).affecting(names);
+                "Leave it so in a trial cluster that shares the store with its original.").affecting(names);
     }
 
     private static HealthFinding damaged(int broker, List<TieredPartition> damaged, PartitionNames names) {
         TieredPartition first = damaged.getFirst();
-        return new HealthFinding("remoteSegmentsDamaged", Severity.DEGRADED, Subject.broker(broker), null,
+        return HealthFinding.ofBroker("remoteSegmentsDamaged", Severity.DEGRADED, broker,
                 "Segments of " + names.counted("partition")
                         + " are missing or damaged in the remote storage.",
                 "Consumers get CORRUPT_MESSAGE in " + partitionOf(first) + " at " + first.getDamage() + ".",
                 "Restore the objects from a backup or an earlier version; the broker reads them again by itself. "
-                        + "Otherwise move the consumers past these offsets, or delete the records up to there.")
-                .about(List.of(broker)).affecting(names);
+                        + "Otherwise move the consumers past these offsets, or delete the records up to there.").affecting(names);
     }
 
     private static HealthFinding refusing(int broker, PartitionNames names) {
-        return new HealthFinding("remoteBacklogFull", Severity.OUTAGE, Subject.broker(broker), null,
+        return HealthFinding.ofBroker("remoteBacklogFull", Severity.OUTAGE, broker,
                 "Broker " + broker + " refuses new records for " + names.counted("partition") + ".",
                 "The segments that wait for their upload take more than remote.log.backlog.max.disk.percent of its disk.",
                 "It accepts records again when they are uploaded; until then raise that share, or set "
-                        + "remote.log.backlog.policy to delete, which loses those segments.")
-                .about(List.of(broker)).affecting(names);
+                        + "remote.log.backlog.policy to delete, which loses those segments.").affecting(names);
     }
 }

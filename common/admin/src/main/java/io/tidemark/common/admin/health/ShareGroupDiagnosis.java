@@ -1,16 +1,27 @@
 package io.tidemark.common.admin.health;
 
+import com.google.protobuf.ByteString;
 import io.tidemark.common.admin.health.ObservedShareGroup.SharedPartition;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.Wording;
+import io.tidemark.common.status.BlockedKeyStatus;
+import io.tidemark.common.status.SharePartitionStatus;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Derives findings about a share group. */
 public final class ShareGroupDiagnosis {
+    /** A key whose first record makes normal progress is reported only with so many behind it. */
+    private static final int MANY_RECORDS = 1_000;
+    /** The most keys that are reported for a group. */
+    private static final int MAX_KEYS = 5;
+
     private final ObservedShareGroup group;
     private final Subject subject;
     private final List<HealthFinding> findings = new ArrayList<>();
@@ -28,7 +39,8 @@ public final class ShareGroupDiagnosis {
                     .add(GroupDiagnosis.noMembers(group.groupId(), group.lag(), group.unknownLag()));
         else
             diagnosis.findPartitionsWithoutMember();
-        diagnosis.findings.addAll(WaitingRecordFindings.of(group));
+        diagnosis.findFullPartitions();
+        diagnosis.findBlockedKeys();
         diagnosis.findHeldRecords();
         diagnosis.findExpiredReceipts();
         diagnosis.findFailingRecords();
@@ -66,6 +78,76 @@ public final class ShareGroupDiagnosis {
                 "Its members subscribe to other topics.",
                 "Start a consumer that subscribes to the topic, if the records are still needed.",
                 names);
+    }
+
+    private record KeyOfPartition(SharedPartition partition, BlockedKeyStatus key) {}
+
+    private static SharePartitionStatus status(SharedPartition partition) {
+        return Objects.requireNonNullElse(partition.inFlight(), SharePartitionStatus.getDefaultInstance());
+    }
+
+    /** Partitions in which so many records wait for an earlier one of their key, or for a retry, that reading stops. */
+    private void findFullPartitions() {
+        List<SharedPartition> full = partitions(each -> status(each).getFull());
+        if (full.isEmpty())
+            return;
+        long blocked = full.stream().mapToLong(each -> status(each).getBlocked()).sum();
+        long backingOff = full.stream().mapToLong(each -> status(each).getBackingOff()).sum();
+        PartitionNames names = names(full);
+        add("lookAheadFull", Severity.DEGRADED,
+                "Group " + group.groupId() + " gets no new records of " + names.counted("partition")
+                        + " until earlier ones are decided.",
+                "%s records wait for an earlier record of their key and %s for a retry, and the leader tracks no more."
+                        .formatted(ConsoleText.number(blocked), ConsoleText.number(backingOff)),
+                (blocked >= backingOff
+                        ? "Fix or reject the records that block their keys, or spread a hot key."
+                        : "Fix the cause of the retries. If as many wait as share.partition.max.backoff.records allows, raise that.")
+                        + " A larger memory.budget.sessions.bytes raises the limit of a broker with a small heap.",
+                names);
+    }
+
+    /** Keys of an ordered group whose first record holds up the later ones. */
+    private void findBlockedKeys() {
+        group.partitions().stream()
+                .flatMap(partition -> status(partition).getBlockedKeysList().stream()
+                        .filter(key -> status(partition).getFull() || isStuck(key)
+                                || key.getWaiting() >= MANY_RECORDS)
+                        .map(key -> new KeyOfPartition(partition, key)))
+                .sorted(Comparator.comparingLong(each -> -each.key().getWaiting())).limit(MAX_KEYS)
+                .forEachOrdered(each -> addBlockedKey(each.partition(), each.key()));
+    }
+
+    private boolean isStuck(BlockedKeyStatus key) {
+        Long lockMs = group.lockMs();
+        return key.getDeliveries() > 1 || key.getBackingOff()
+                || (lockMs != null && key.getWaitedMs() > lockMs / 2);
+    }
+
+    private void addBlockedKey(SharedPartition partition, BlockedKeyStatus key) {
+        add("keyBlocked", Severity.NOTICE,
+                "%s has %s of %s behind offset %d.".formatted(partition.name(),
+                        ConsoleText.count(key.getWaiting(), "record"), keyName(key), key.getOffset()),
+                "The group is ordered by key. That record has been the first of its key for %s, and was delivered %s."
+                        .formatted(Wording.duration(key.getWaitedMs()),
+                                ConsoleText.count(key.getDeliveries(), "time"))
+                        + (key.hasKey() ? ""
+                                : " To see the key, a client needs Read on the topic, and the batch must be intact."),
+                isStuck(key)
+                        ? "Look for that offset in the logs of the members. A member that rejects it frees the key."
+                        : "Records of one key are processed one at a time, so more members do not help: use finer keys.",
+                names(List.of(partition)));
+    }
+
+    private static String keyName(BlockedKeyStatus key) {
+        if (!key.hasKey())
+            return "one key";
+        ByteString bytes = key.getKey();
+        boolean isText = bytes.isValidUtf8() && bytes.toStringUtf8().codePoints().noneMatch(
+                each -> Character.isISOControl(each) || ConsoleText.isUnsafe(each));
+        return "the key "
+                + (isText ? '"' + bytes.toStringUtf8() + '"'
+                        : "0x" + HexFormat.of().formatHex(bytes.toByteArray()))
+                + (key.getKeyBytes() > bytes.size() ? "... (" + key.getKeyBytes() + " bytes)" : "");
     }
 
     /** Records that a member has had for half of the time after which they go to another one. */

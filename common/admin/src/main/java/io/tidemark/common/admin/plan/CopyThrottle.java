@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Limits how fast replicas are copied (KIP-73). The rate is a config of each running broker, and the replicas that it
  * applies to are a config of each topic. Without the second the first has no effect.
  */
-public final class CopyThrottle {
+public record CopyThrottle(ClusterClient client) {
     private static final String LEADER_RATE = "leader.replication.throttled.rate";
     private static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
     private static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
@@ -32,12 +32,6 @@ public final class CopyThrottle {
 
     /** The most topics in a request. */
     private static final int MAX_TOPICS = 500;
-
-    private final ClusterClient client;
-
-    public CopyThrottle(ClusterClient client) {
-        this.client = client;
-    }
 
     /** Sets the rate for the copies of some moves, in bytes per second and broker. */
     public void set(Collection<PlannedMove> moves, long bytesPerSecond) throws CommandException {

@@ -23,15 +23,9 @@ import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Sends a cluster the requests about reassignments, in parts that it accepts. */
-public final class Reassignments {
+public record Reassignments(ClusterClient client) {
     /** The most partitions in a request; our controllers accept ten times as many. */
     private static final int MAX_PARTITIONS = 1_000;
-
-    private final ClusterClient client;
-
-    public Reassignments(ClusterClient client) {
-        this.client = client;
-    }
 
     /** Starts moves. Partitions that were deleted meanwhile are ignored. */
     public void start(List<PlannedMove> moves) throws CommandException {

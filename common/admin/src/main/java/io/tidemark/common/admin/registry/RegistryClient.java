@@ -20,6 +20,14 @@ import org.jspecify.annotations.Nullable;
 /** The calls of the registry's REST API. */
 public final class RegistryClient implements AutoCloseable {
 
+    /** Which versions a listing has. */
+    public enum VersionListing {
+        /** Including those that are soft-deleted. */
+        ALL,
+        /** The latest live one of each subject. */
+        LATEST
+    }
+
     private final RegistryExchange transport;
 
     public RegistryClient(RegistryExchange transport) {

@@ -9,7 +9,7 @@ import java.util.List;
  * Reads and changes the settings of a scope: a subject, a context ({@code :.name:}), or the default context, whose name
  * is empty. Settings are one object, with the fields of a config and {@value #MODE}.
  */
-public final class SettingsClient {
+public record SettingsClient(RegistryExchange transport) {
 
     public static final String COMPATIBILITY = "compatibility";
     public static final String NORMALIZE = "normalize";
@@ -18,12 +18,6 @@ public final class SettingsClient {
 
     /** The name of {@value #COMPATIBILITY} in a response. */
     private static final String LEVEL = "compatibilityLevel";
-
-    private final RegistryExchange transport;
-
-    SettingsClient(RegistryExchange transport) {
-        this.transport = transport;
-    }
 
     public static ObjectNode defaults() {
         return RestJson.object().put(COMPATIBILITY, "BACKWARD").put(MODE, "READWRITE").put(NORMALIZE, false);

@@ -214,4 +214,11 @@ final class RepeatedSchedules {
         Header found = record.headers().lastHeader(header);
         return found == null || found.value() == null ? "" : Utils.utf8(found.value());
     }
+
+    /** Decides whether a search of some targets for deliveries can be trusted. */
+    @FunctionalInterface
+    public interface TargetCheck {
+        /** Fails if one of them may still get deliveries that were made elsewhere, or before its deletion. */
+        void require(Set<String> targets) throws CommandException;
+    }
 }

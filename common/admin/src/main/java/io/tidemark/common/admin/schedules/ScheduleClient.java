@@ -7,6 +7,7 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.common.admin.cluster.ResourceSettings;
 import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.schedules.RepeatedSchedules.TargetCheck;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.ScheduleListing;

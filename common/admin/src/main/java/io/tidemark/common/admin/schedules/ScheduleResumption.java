@@ -2,6 +2,7 @@ package io.tidemark.common.admin.schedules;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.schedules.RepeatedSchedules.TargetCheck;
 import io.tidemark.common.port.Clock;
 import java.util.List;
 import java.util.Map;

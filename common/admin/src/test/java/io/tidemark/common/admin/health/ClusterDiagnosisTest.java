@@ -2,6 +2,7 @@ package io.tidemark.common.admin.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.admin.health.ObservedCluster.ObservedFeature;
 import io.tidemark.common.admin.health.ObservedQuorum.Led;
 import io.tidemark.common.admin.health.ObservedQuorum.Lost;
 import io.tidemark.common.status.DamagedReplica;

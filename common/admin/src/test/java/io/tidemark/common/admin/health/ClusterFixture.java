@@ -5,6 +5,7 @@ import io.tidemark.common.admin.cluster.NodeStatusResult;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
 import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Reason;
+import io.tidemark.common.admin.health.ObservedCluster.ObservedFeature;
 import io.tidemark.common.admin.health.ObservedQuorum.Led;
 import io.tidemark.common.admin.health.ObservedQuorum.Member;
 import io.tidemark.common.status.NodeStatusResponse;

@@ -3,21 +3,25 @@ package io.tidemark.common.admin.health;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.HeldBackPartition;
 import io.tidemark.common.status.HeldBackPartition.Cause;
+import io.tidemark.common.status.NodeStatusApi;
+import io.tidemark.common.status.UnprotectedTopic;
 import io.tidemark.common.status.WritersPart;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
-/**
- * Reports each leader that holds writers back. That is a notice, since nothing has failed and nothing is at risk, unless the
- * writers have outrun the followers all the same.
- */
-final class BackpressureFindings {
+/** Reports writers that are ahead of replication: those that leaders hold back, and those that do not wait for it. */
+final class WriterFindings {
+    static final String ALL_ACKS = "min.acks=all";
+    /** With the default session, a leader is then replaced after about nine seconds, as in Kafka. */
+    private static final String KAFKA_FAILOVER_DELAY = "leader.failover.delay.ms=7000";
+
     /** A partition as the metadata and its leader describe it. */
     private record SlowedPartition(ObservedPartition observed, HeldBackPartition status) {
         boolean isSlowedBy(int broker) {
@@ -43,10 +47,13 @@ final class BackpressureFindings {
         }
     }
 
-    private BackpressureFindings() {}
+    private WriterFindings() {}
 
-    /** The findings about the partitions that were read. */
-    static List<HealthFinding> of(ObservedCluster cluster, BrokerStates brokers) {
+    /**
+     * Reports each leader that holds back the writers of a partition that was read. Nothing has failed then and nothing
+     * is at risk, so this is a notice, unless the writers have outrun the followers all the same.
+     */
+    static List<HealthFinding> backpressure(ObservedCluster cluster, BrokerStates brokers) {
         List<HealthFinding> findings = new ArrayList<>();
         for (ObservedNode node : cluster.nodes()) {
             List<SlowedPartition> slowed = slowedOn(node, cluster).stream()
@@ -71,7 +78,7 @@ final class BackpressureFindings {
                         each -> reported.put(new TopicPartition(each.getTopic(), each.getPartition()), each));
         List<SlowedPartition> slowed = new ArrayList<>();
         for (ObservedPartition each : cluster.partitions()) {
-            HeldBackPartition status = reported.get(new TopicPartition(each.topic(), each.partition()));
+            HeldBackPartition status = reported.get(each.id());
             if (status != null)
                 slowed.add(new SlowedPartition(each, status));
         }
@@ -84,16 +91,15 @@ final class BackpressureFindings {
 
     private static HealthFinding describeOutrun(int leader, List<SlowedPartition> outrun) {
         PartitionNames names = PartitionNames.of(outrun.stream().map(SlowedPartition::observed).toList());
-        return new HealthFinding("followersOutrun", Severity.DEGRADED, Subject.broker(leader), null,
+        return HealthFinding.ofBroker("followersOutrun", Severity.DEGRADED, leader,
                 "Broker %d has %s of %s that are not yet replicated, and a change of leader would lose them."
                         .formatted(leader, unreplicated(outrun), names.counted("partition")),
                 "Writers with acks 0 or 1 have sent faster than the followers copy.",
                 "Stop or limit those writers, and wait for the followers before you restart broker " + leader
                         + " or move its partitions. To hold such writers back instead, run "
-                        + AcksFindings.command(outrun.stream().map(each -> each.observed().topic()).distinct()
-                                .toList(), AcksFindings.ALL_ACKS)
-                        + ".")
-                .about(List.of(leader)).affecting(names);
+                        + configCommand(outrun.stream().map(each -> each.observed().topic()).distinct()
+                                .toList(), ALL_ACKS)
+                        + ".").affecting(names);
     }
 
     private static HealthFinding describeCatchUp(int leader, List<SlowedPartition> paced) {
@@ -124,12 +130,10 @@ final class BackpressureFindings {
                         "Check the disk, CPU and network of broker " + slow
                                 + ", or move replicas away from it with 'tidemark reassign'.")
                         .about(List.of(leader, slow)))
-                .orElseGet(() -> new HealthFinding("writersHeldBack", Severity.NOTICE, Subject.broker(leader),
-                        null, problem,
+                .orElseGet(() -> HealthFinding.ofBroker("writersHeldBack", Severity.NOTICE, leader, problem,
                         sentence(cause) + writer,
                         "This is normal during a bulk load. If other writers wait too long, limit the heavy one with "
-                                + "'tidemark quotas set', or spread the load over more partitions and brokers.")
-                        .about(List.of(leader)))
+                                + "'tidemark quotas set', or spread the load over more partitions and brokers."))
                 .affecting(names);
     }
 
@@ -159,5 +163,33 @@ final class BackpressureFindings {
                 each.status().getUnreplicatedBytes(), Long::sum));
         bytes.remove("");
         return bytes.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
+    }
+
+    /** Returns one notice for all replicated topics whose writers use acks 0 or 1, and that no setting protects. */
+    static List<HealthFinding> weakAcks(ObservedCluster cluster) {
+        Set<String> reported = cluster.nodes().stream()
+                .flatMap(each -> each.part(WritersPart.class).getUnprotectedTopicsList().stream())
+                .map(UnprotectedTopic::getTopic).collect(Collectors.toSet());
+        List<String> topics = cluster.partitions().stream().map(ObservedPartition::topic)
+                .filter(reported::contains).distinct().toList();
+        if (topics.isEmpty())
+            return List.of();
+        boolean isCut = cluster.nodes().stream().anyMatch(each -> each.part(WritersPart.class)
+                .getUnprotectedTopicsCount() >= NodeStatusApi.MAX_UNPROTECTED_TOPICS);
+        String names = topics.size() == 1 ? "Topic " + topics.getFirst() + " has"
+                : (isCut ? "At least " : "") + PartitionNames.ofNames(topics).counted("topic") + " have";
+        return List.of(new HealthFinding("weakAcks", Severity.NOTICE, Subject.CLUSTER, null,
+                names + " recently got writes with acks 0 or 1.",
+                "With min.acks below all, a change of leader loses such records if they are not yet replicated. A "
+                        + "silent or stalled leader is replaced after about 2 s.",
+                "To treat those writes as acks=all, as is the default, run %s. To wait as long as Kafka for a leader, run %s."
+                        .formatted(configCommand(topics, ALL_ACKS),
+                                configCommand(topics, KAFKA_FAILOVER_DELAY))));
+    }
+
+    /** Returns the quoted command that applies a setting to one topic, or with a placeholder for several. */
+    static String configCommand(List<String> topics, String setting) {
+        return "'tidemark configs set --topic %s %s'"
+                .formatted(topics.size() == 1 ? topics.getFirst() : "TOPIC", setting);
     }
 }

@@ -4,7 +4,7 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.TextFile;
 import io.tidemark.common.text.LineReader;
-import io.tidemark.common.text.LineTooLong;
+import io.tidemark.common.text.LineReader.LineTooLong;
 import io.tidemark.common.text.TextEncoding;
 import java.io.Closeable;
 import java.io.FilterInputStream;

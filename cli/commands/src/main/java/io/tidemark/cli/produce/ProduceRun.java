@@ -9,7 +9,7 @@ import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.TextFile;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.system.SystemClock;
-import io.tidemark.common.text.LineTooLong;
+import io.tidemark.common.text.LineReader.LineTooLong;
 import io.tidemark.common.text.TextEncoding;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.cli.produce.InputLines.Content;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.TextFile;
-import io.tidemark.common.text.LineTooLong;
+import io.tidemark.common.text.LineReader.LineTooLong;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -1,5 +1,6 @@
 package io.tidemark.common.access;
 
+import io.tidemark.common.access.PrincipalAcls.AclChanges;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.MirrorChanged;

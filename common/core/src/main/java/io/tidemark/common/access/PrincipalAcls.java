@@ -4,6 +4,7 @@ import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.UuidValues;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** The ACLs of one principal. Immutable. */
 final class PrincipalAcls {
@@ -57,5 +59,24 @@ final class PrincipalAcls {
     Stream<String> examples(ResourceType type) {
         ResourceAcls acls = byType.get(type);
         return acls == null ? Stream.empty() : acls.examples();
+    }
+
+    /** The ACLs of one principal that a change of the metadata removed and added. */
+    record AclChanges(List<AclAdded> removed, List<AclAdded> added) {
+        private AclChanges() {
+            this(new ArrayList<>(), new ArrayList<>());
+        }
+
+        static Map<KafkaPrincipal, AclChanges> byPrincipal(Collection<AclAdded> removed,
+                Collection<AclAdded> added) {
+            Map<KafkaPrincipal, AclChanges> changes = new HashMap<>();
+            removed.forEach(each -> of(changes, each).removed.add(each));
+            added.forEach(each -> of(changes, each).added.add(each));
+            return changes;
+        }
+
+        private static AclChanges of(Map<KafkaPrincipal, AclChanges> changes, AclAdded acl) {
+            return changes.computeIfAbsent(AccessSettings.principal(acl.getPrincipal()), _ -> new AclChanges());
+        }
     }
 }

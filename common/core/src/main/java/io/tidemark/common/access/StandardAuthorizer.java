@@ -1,5 +1,6 @@
 package io.tidemark.common.access;
 
+import io.tidemark.common.access.PrincipalAcls.AclChanges;
 import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -149,5 +150,4 @@ public final class StandardAuthorizer implements Authorizer {
     private PrincipalAcls aclsOf(KafkaPrincipal principal) {
         return byPrincipal.getOrDefault(principal, PrincipalAcls.NONE);
     }
-
 }

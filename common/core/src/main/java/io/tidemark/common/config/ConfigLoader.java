@@ -5,11 +5,15 @@ import io.tidemark.common.config.key.ConfigValues;
 import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.ListenerOverrides;
+import io.tidemark.common.config.key.LogKeys;
+import io.tidemark.common.config.key.NearestName;
 import io.tidemark.common.config.key.NodeKeys;
 import io.tidemark.common.config.key.Parsed;
+import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.config.key.Status;
 import io.tidemark.common.config.key.TieringKeys;
+import io.tidemark.common.config.key.UnsupportedKeyReasons;
 import io.tidemark.common.port.Disk;
 import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.system.IoReason;
@@ -21,6 +25,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +38,9 @@ import java.util.stream.Stream;
 public final class ConfigLoader {
     /** The bound on warnings about one file; the last one counts the rest. */
     static final int MAX_WARNINGS = 200;
+    /** The keys whose values are directories that a node creates. */
+    private static final Set<ConfigKey<?>> DIRECTORY_KEYS = Set.of(LogKeys.LOG_DIR, LogKeys.LOG_DIRS,
+            QuorumKeys.METADATA_LOG_DIR);
 
     private final Disk disk;
     private final Path installation;
@@ -129,10 +137,14 @@ public final class ConfigLoader {
     private String replacement(Path missing) {
         Path parent = missing.getParent();
         Path above = parent == null ? missing : parent.resolveSibling(missing.getFileName());
+        return exists(disk, above) ? above.toString() : "a server.properties";
+    }
+
+    private static boolean exists(Disk disk, Path path) {
         try {
-            return disk.exists(above) ? above.toString() : "a server.properties";
-        } catch (IOException e) {
-            return "a server.properties";
+            return disk.exists(path);
+        } catch (IOException unknown) {
+            return false;
         }
     }
 
@@ -174,7 +186,7 @@ public final class ConfigLoader {
             state.refuseIgnoredRestrictions(values, listeners);
         state.hasPlugins = new PluginChecks(values, state.problems, state.warnings).run()
                 || text.entries().entrySet().stream().anyMatch(PluginChecks::namesLoginPlugin);
-        new DirectoryNameCheck(disk).check(values, state.problems, state.warnings);
+        state.checkDirectoryNames(values, disk);
         state.finish(values, listeners);
         state.problems.replaceAll(state.provided::hideIn);
         state.warnings.replaceAll(state.provided::hideIn);
@@ -252,7 +264,7 @@ public final class ConfigLoader {
                 refuse(key, key + unreadable.get());
                 return;
             }
-            Optional<String> foreign = key.type().isSecret() || DirectoryNameCheck.KEYS.contains(key)
+            Optional<String> foreign = key.type().isSecret() || DIRECTORY_KEYS.contains(key)
                     ? Optional.empty()
                     : ForeignSyntax.inValue(key.name(), Blanks.strip(text));
             if (foreign.isPresent() && provided.has(key.name()))
@@ -326,6 +338,30 @@ public final class ConfigLoader {
                             + SecurityKeys.SSL_CLIENT_AUTH)::equalsIgnoreCase)));
         }
 
+        /**
+         * A directory name may be in the syntax of another kind of file, such as with quotes. The node would create
+         * a directory with that literal name and start an empty cluster in it, while its data is elsewhere. So such
+         * a name is refused, unless the directory exists.
+         */
+        void checkDirectoryNames(ConfigValues values, Disk disk) {
+            ConfigKey<List<String>> logDirs = values.isSet(LogKeys.LOG_DIRS) ? LogKeys.LOG_DIRS : LogKeys.LOG_DIR;
+            if (values.isSet(logDirs))
+                values.get(logDirs).forEach(path -> checkDirectoryName(logDirs.name(), path, disk));
+            values.get(QuorumKeys.METADATA_LOG_DIR)
+                    .ifPresent(path -> checkDirectoryName(QuorumKeys.METADATA_LOG_DIR.name(), path, disk));
+        }
+
+        private void checkDirectoryName(String name, String path, Disk disk) {
+            Optional<String> problem = ForeignSyntax.inPath(name, path);
+            if (problem.isEmpty())
+                return;
+            if (exists(disk, Path.of(path)))
+                warnings.add(name + " names the directory " + Path.of(path).toAbsolutePath()
+                        + ", exactly as written; it exists, and is used.");
+            else
+                problems.add(problem.get());
+        }
+
         void finish(ConfigValues values, Listeners listeners) {
             List<String> prefixes = List.of(values.get(TieringKeys.REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX),
                     values.get(TieringKeys.REMOTE_LOG_METADATA_MANAGER_IMPL_PREFIX));
@@ -333,9 +369,9 @@ public final class ConfigLoader {
             warnings.addAll(suspicious);
             warnings.addAll(providers.unloadable());
             warnOfUnmatchableSuperUsers(values.get(SecurityKeys.SUPER_USERS));
-            unread.forEach(name -> warnings.add(UnknownKey.message(name, hasPlugins)));
+            unread.forEach(name -> warnings.add(unknownKeyWarning(name)));
             if (hasPlugins)
-                unread.removeIf(UnknownKey::mayBeOfPlugin);
+                unread.removeIf(ParseState::mayBeOfPlugin);
             for (String name : overriddenListeners) {
                 if (!listeners.isKnown(ListenerOverrides.listenerOf(name))) {
                     unread.add(name);
@@ -344,6 +380,26 @@ public final class ConfigLoader {
                 }
             }
             warnOfKeysWithoutEffect();
+        }
+
+        private static boolean mayBeOfPlugin(String name) {
+            return UnsupportedKeyReasons.reason(name).isEmpty() && DynamicConfigKeys.TOPIC.find(name).isEmpty();
+        }
+
+        /** Returns the warning about an unknown name. It omits the value, which may be secret. */
+        private String unknownKeyWarning(String name) {
+            String quoted = ConfigKey.quote(name);
+            Optional<String> reason = UnsupportedKeyReasons.reason(name);
+            if (reason.isPresent())
+                return quoted + " is a Kafka key that has no effect here: " + reason.get() + ".";
+            Optional<ConfigKey<?>> ofTopics = DynamicConfigKeys.TOPIC.find(name);
+            if (ofTopics.isPresent())
+                return quoted + " is a topic config and has no effect in a node's file"
+                        + ofTopics.get().synonym().map(key -> ": the broker config for it is " + key + ".")
+                                .orElse(".");
+            return quoted + " is an unknown key, and has no effect"
+                    + (hasPlugins ? " unless a plug-in reads it" : "")
+                    + NearestName.suggestion(name, NodeKeys.names());
         }
 
         /** Such an entry grants less than it was meant to, so it need not stop the start. */
@@ -362,6 +418,41 @@ public final class ConfigLoader {
                     .toList();
             if (!names.isEmpty())
                 warnings.add("These keys are validated, but have no effect: " + String.join(", ", names) + ".");
+        }
+    }
+
+    /** The values of a file that came from config providers. They may be secrets, whatever their key is. */
+    private static final class ProvidedValues {
+        private record Line(String placeholder, String value) {}
+
+        private final Map<String, Line> byName = new LinkedHashMap<>();
+
+        void add(String name, String text, String resolved) {
+            if (!resolved.equals(text))
+                byName.put(name, new Line(Blanks.strip(text), Blanks.strip(resolved)));
+        }
+
+        boolean has(String name) {
+            return byName.containsKey(name);
+        }
+
+        /** Puts the placeholder back where a message about a key repeats its value, or an element of its list. */
+        String hideIn(String message) {
+            String hidden = message;
+            for (Map.Entry<String, Line> each : byName.entrySet()) {
+                if (message.contains(each.getKey()))
+                    hidden = hide(hidden, each.getKey(), each.getValue());
+            }
+            return hidden;
+        }
+
+        private static String hide(String message, String name, Line line) {
+            String shown = ConfigKey.quote(line.placeholder());
+            String hidden = message.replace(ConfigKey.quote(line.value()), shown)
+                    .replace(" " + line.value() + " of " + name, " " + shown + " of " + name);
+            for (String element : line.value().split("[,;]", -1))
+                hidden = hidden.replace(ConfigKey.quote(Blanks.strip(element)), shown);
+            return hidden;
         }
     }
 }

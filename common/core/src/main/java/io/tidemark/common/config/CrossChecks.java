@@ -25,21 +25,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks the constraints between the values of a node's file. Used once, on one thread. */
-final class CrossChecks {
+/** Checks the constraints between the values of a node's file, and adds violations to {@code problems}. */
+record CrossChecks(ConfigValues values, List<String> problems) {
     private static final List<Order> ORDERS = List.of(
             new Order(LOG_CLEANER_MIN_COMPACTION_LAG_MS, LOG_CLEANER_MAX_COMPACTION_LAG_MS),
             new Order(REPLICA_FETCH_WAIT_MAX_MS, REPLICA_LAG_TIME_MAX_MS),
             new Order(REPLICA_FETCH_WAIT_MAX_MS, REPLICA_SOCKET_TIMEOUT_MS));
-
-    private final ConfigValues values;
-    private final List<String> problems;
-
-    /** Creates the checks; problems are added to {@code problems}. */
-    CrossChecks(ConfigValues values, List<String> problems) {
-        this.values = values;
-        this.problems = problems;
-    }
 
     void run() {
         ORDERS.forEach(this::checkOrder);

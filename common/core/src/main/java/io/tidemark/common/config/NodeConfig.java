@@ -104,7 +104,7 @@ public final class NodeConfig {
 
     /** The bootstrap servers of the quorum, not resolved; empty where the voters are known. */
     public List<InetSocketAddress> bootstrapServers() {
-        return voters.isEmpty() ? BootstrapServers.parse(values) : List.of();
+        return voters.isEmpty() ? VoterParser.bootstrapServers(values) : List.of();
     }
 
     /**
@@ -113,7 +113,7 @@ public final class NodeConfig {
      */
     public Voter asVoter() {
         return voters.stream().filter(each -> each.nodeId() == nodeId()).findFirst()
-                .orElseGet(() -> BootstrapServers.thisVoter(values, listeners));
+                .orElseGet(() -> VoterParser.thisVoter(values, listeners));
     }
 
     /**

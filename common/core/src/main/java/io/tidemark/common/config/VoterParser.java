@@ -6,12 +6,17 @@ import static io.tidemark.common.config.key.QuorumKeys.CONTROLLER_QUORUM_VOTERS;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.ConfigValues;
 import io.tidemark.common.config.key.ListenerKeys;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/** Parses the voters of one file, and reports all problems with them. Used once, on one thread. */
+/** Parses the voters and the bootstrap servers of one file, and reports all problems with them. Used by one thread. */
 final class VoterParser {
+    private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::1");
+
     private final ConfigValues values;
     private final List<String> problems;
     private final boolean isController;
@@ -29,8 +34,8 @@ final class VoterParser {
         if (!values.get(CONTROLLER_QUORUM_VOTERS).isEmpty())
             return configured();
         if (isController && !listeners.ofControllers().isEmpty()
-                && (!discovered || BootstrapServers.areAllThisNode(values, listeners)))
-            return List.of(BootstrapServers.thisVoter(values, listeners));
+                && (!discovered || isStandalone(listeners)))
+            return List.of(thisVoter(values, listeners));
         if (discovered || isController)
             return List.of();
         problems.add("controller.quorum.voters is not set, but a node without the controller role needs it:"
@@ -86,5 +91,47 @@ final class VoterParser {
             problems.add("node.id is " + nodeId + ", but must be none of controller.quorum.voters (" + ids
                     + ") on a node that is no controller: give it another id, or add controller to"
                     + " process.roles.");
+    }
+
+    /** The bootstrap servers, without those that are malformed. */
+    static List<InetSocketAddress> bootstrapServers(ConfigValues values) {
+        return values.get(CONTROLLER_QUORUM_BOOTSTRAP_SERVERS).stream()
+                .flatMap(text -> HostAndPort.parse(text).stream())
+                .map(each -> InetSocketAddress.createUnresolved(each.host(), each.port())).toList();
+    }
+
+    /**
+     * This controller as a voter, with its address among the bootstrap servers, or else the one that it advertises to
+     * them, or else that of its first controller listener.
+     */
+    static Voter thisVoter(ConfigValues values, Listeners listeners) {
+        int nodeId = values.get(ListenerKeys.NODE_ID);
+        Listener own = listeners.ofControllers().getFirst();
+        List<InetSocketAddress> servers = bootstrapServers(values);
+        return servers.stream().filter(each -> isItself(listeners, each)).findFirst()
+                .map(each -> new Voter(nodeId, each.getHostString(), each.getPort()))
+                .or(() -> listeners.advertised().stream()
+                        .filter(each -> !servers.isEmpty() && each.name().equals(own.name())
+                                && !each.isWildcard())
+                        .findFirst().map(each -> new Voter(nodeId, each.host(), each.port())))
+                .orElseGet(() -> new Voter(nodeId, own.isWildcard() ? "localhost" : own.host(), own.port()));
+    }
+
+    /** Whether all bootstrap servers are this node itself, which Kafka calls standalone. */
+    private boolean isStandalone(Listeners listeners) {
+        List<InetSocketAddress> servers = bootstrapServers(values);
+        return !servers.isEmpty() && servers.stream().allMatch(each -> isItself(listeners, each));
+    }
+
+    /**
+     * Compares the port with those of the controller listeners, and the host with their bound, advertised and local
+     * names.
+     */
+    private static boolean isItself(Listeners listeners, InetSocketAddress server) {
+        String host = server.getHostString();
+        return Stream.concat(listeners.ofControllers().stream(), listeners.advertised().stream()
+                .filter(each -> listeners.controllerNames().contains(each.name())))
+                .anyMatch(own -> own.port() == server.getPort() && (own.host().equals(host)
+                        || (LOOPBACK.contains(host) && (own.isWildcard() || LOOPBACK.contains(own.host())))));
     }
 }

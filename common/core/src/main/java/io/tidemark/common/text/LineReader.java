@@ -93,4 +93,13 @@ public final class LineReader {
         limit = Math.max(0, in.read(buffer));
         return limit > 0;
     }
+
+    /** A line is longer than the reader's limit. */
+    public static final class LineTooLong extends IOException {
+        private static final long serialVersionUID = 1;
+
+        public LineTooLong(long line, int maxBytes) {
+            super("Line " + line + " has more than " + maxBytes + " bytes");
+        }
+    }
 }

@@ -1,8 +1,10 @@
 package io.tidemark.common.disk;
 
 import io.tidemark.common.port.FaultHandler;
+import io.tidemark.common.system.BoundedPool;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
 
 /** Creates the threads of a log directory and lets them wait, so that a simulation can replace both. */
 public interface DiskThreads {
@@ -17,6 +19,21 @@ public interface DiskThreads {
 
     /** Returns threads of the operating system. */
     static DiskThreads of(FaultHandler faults) {
-        return new SystemDiskThreads(faults);
+        return new DiskThreads() {
+            @Override
+            public Executor pool(String name, int threads, int maxWaiting) {
+                return new BoundedPool(name, threads, maxWaiting, faults);
+            }
+
+            @Override
+            public void await(CompletableFuture<Void> work) {
+                work.join();
+            }
+
+            @Override
+            public void pause(long nanos) {
+                LockSupport.parkNanos(nanos);
+            }
+        };
     }
 }

@@ -54,6 +54,6 @@ public final class PacedDisk extends ForwardingDisk {
         PacedDirectory directory = mode == Mode.APPEND && file.toString().endsWith(SEGMENT_SUFFIX)
                 ? directoryOf(file) : null;
         DiskFile open = disk.open(file, mode);
-        return directory == null ? open : directory.paced(open, file);
+        return directory == null ? open : new PacedFile(open, file, directory);
     }
 }

@@ -6,28 +6,28 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** A segment's file, which tells the {@link WriteBack} of its directory how it grows. */
+/** A segment's file, which reports to its {@link PacedDirectory} how it grows. */
 final class PacedFile extends ForwardingDiskFile {
     /** Only whole blocks count: an append to a page that is being written back may have to wait for the disk. */
     static final int BLOCK_BYTES = 64 << 10;
 
     private final Path path;
-    private final WriteBack writeBack;
-    private WriteBack.DirtyTail tail;
+    private final PacedDirectory directory;
+    private PacedDirectory.DirtyTail tail;
     private long countedUntil;
     private long uncountedBytes;
 
-    PacedFile(DiskFile file, Path path, WriteBack writeBack) throws IOException {
+    PacedFile(DiskFile file, Path path, PacedDirectory directory) throws IOException {
         super(file);
         this.path = path;
-        this.writeBack = writeBack;
+        this.directory = directory;
         tail = beginTail(file.size());
     }
 
-    private WriteBack.DirtyTail beginTail(long position) {
+    private PacedDirectory.DirtyTail beginTail(long position) {
         uncountedBytes = position % BLOCK_BYTES;
         countedUntil = position - uncountedBytes;
-        return new WriteBack.DirtyTail(path, countedUntil);
+        return new PacedDirectory.DirtyTail(path, countedUntil);
     }
 
     @Override
@@ -58,7 +58,7 @@ final class PacedFile extends ForwardingDiskFile {
     private void countBlocks() {
         if (uncountedBytes < BLOCK_BYTES)
             return;
-        writeBack.appended(tail, uncountedBytes - uncountedBytes % BLOCK_BYTES);
+        directory.appended(tail, uncountedBytes - uncountedBytes % BLOCK_BYTES);
         countedUntil += uncountedBytes - uncountedBytes % BLOCK_BYTES;
         uncountedBytes %= BLOCK_BYTES;
     }

@@ -6,7 +6,7 @@ import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.system.SystemClock;
 import io.tidemark.common.text.LineReader;
-import io.tidemark.common.text.LineTooLong;
+import io.tidemark.common.text.LineReader.LineTooLong;
 import io.tidemark.deploy.output.FileCommand;
 import io.tidemark.replication.directory.PartitionDirectoryView;
 import io.tidemark.replication.log.LogConfig;

@@ -41,7 +41,7 @@ class TidyTest {
                     Set.of("Thread.sleep", "LockSupport.parkNanos", "LockSupport.parkUntil",
                             "MILLISECONDS.sleep", "SECONDS.sleep"),
                     Set.of(),
-                    Map.of("common/disk/SystemDiskThreads", "it is the port", "common/admin/PollingPause",
+                    Map.of("common/disk/DiskThreads", "it is the port", "common/admin/PollingPause",
                             "a client's own thread waits between two polls",
                             "common/admin/cluster/RepeatableRequest", "and between two attempts",
                             "deploy/junit/BoundedWait", "a test's own thread waits between two polls")),

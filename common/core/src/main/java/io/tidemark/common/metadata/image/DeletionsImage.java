@@ -33,9 +33,9 @@ import org.pcollections.TreePSet;
 public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, TopicHistory> histories,
         TreePMap<Uuid, List<MarkedDeletion>> markedById, TreePMap<String, TreePSet<Uuid>> idsByFormerName,
         TreePMap<Uuid, TopicHistory> purged,
-        TopicsByTime keptByTime, TopicsByTime purgedByTime, int keptPartitions, int markers) {
+        TreePSet<DatedTopic> keptByTime, TreePSet<DatedTopic> purgedByTime, int keptPartitions, int markers) {
     public static final DeletionsImage EMPTY = new DeletionsImage(TreePMap.empty(), TreePMap.empty(),
-            TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TopicsByTime.EMPTY, TopicsByTime.EMPTY, 0,
+            TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePSet.empty(), TreePSet.empty(), 0,
             0);
 
     /** Both bounds are part of the format: all nodes must forget the same entries. */
@@ -56,7 +56,7 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
 
     /** As {@link #kept()}, but lazy. */
     public Stream<KeptTopic> oldestKept() {
-        return keptByTime.stream().map(id -> Objects.requireNonNull(kept(id)));
+        return keptByTime.stream().map(topic -> Objects.requireNonNull(kept(topic.id())));
     }
 
     public boolean isKept(Uuid id) {
@@ -111,7 +111,7 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
                         .setLeaderEpoch(topic.leaderEpoch()));
         if (history.getDeletionsCount() > MAX_DELETIONS_OF_A_TOPIC)
             history.removeDeletions(0);
-        return withKept(keptById.plus(topic.id(), topic), keptByTime.plus(topic.deletedAtMs(), topic.id()),
+        return withKept(keptById.plus(topic.id(), topic), keptByTime.plus(DatedTopic.of(topic)),
                 keptPartitions + topic.topic().partitions().size()).with(history.build());
     }
 
@@ -141,7 +141,7 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
                 .setPurge(event);
         DeletionsImage rest = withoutKept(UuidValues.toUuid(event.getTopicId()));
         if (purged.size() >= MAX_PURGED)
-            rest = rest.without(purgedByTime.first());
+            rest = rest.without(purgedByTime.first().id());
         return rest.with(history.build());
     }
 
@@ -184,7 +184,7 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
         DeletionsImage rest = without(id);
         if (history.hasPurge())
             return rest.withPurged(rest.purged.plus(id, history),
-                    rest.purgedByTime.plus(history.getPurge().getAtMs(), id));
+                    rest.purgedByTime.plus(new DatedTopic(history.getPurge().getAtMs(), id)));
         TreePMap<String, TreePSet<Uuid>> index = rest.idsByFormerName;
         for (PastDeletion each : history.getDeletionsList())
             index = index.plus(each.getName(), index.getOrDefault(each.getName(), TreePSet.empty()).plus(id));
@@ -200,7 +200,8 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
         if (history == null)
             return this;
         if (history.hasPurge())
-            return withPurged(purged.minus(id), purgedByTime.minus(history.getPurge().getAtMs(), id));
+            return withPurged(purged.minus(id),
+                    purgedByTime.minus(new DatedTopic(history.getPurge().getAtMs(), id)));
         TreePMap<String, TreePSet<Uuid>> index = idsByFormerName;
         for (PastDeletion each : history.getDeletionsList()) {
             TreePSet<Uuid> left = index.getOrDefault(each.getName(), TreePSet.empty()).minus(id);
@@ -213,11 +214,11 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
     private DeletionsImage withoutKept(Uuid id) {
         KeptTopic topic = kept(id);
         return topic == null ? this
-                : withKept(keptById.minus(id), keptByTime.minus(topic.deletedAtMs(), id),
+                : withKept(keptById.minus(id), keptByTime.minus(DatedTopic.of(topic)),
                         keptPartitions - topic.topic().partitions().size());
     }
 
-    private DeletionsImage withKept(TreePMap<Uuid, KeptTopic> byId, TopicsByTime byTime, int partitions) {
+    private DeletionsImage withKept(TreePMap<Uuid, KeptTopic> byId, TreePSet<DatedTopic> byTime, int partitions) {
         return new DeletionsImage(byId, histories, markedById, idsByFormerName, purged, byTime, purgedByTime,
                 partitions,
                 markers);
@@ -231,7 +232,7 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
                 markerCount);
     }
 
-    private DeletionsImage withPurged(TreePMap<Uuid, TopicHistory> byId, TopicsByTime byTime) {
+    private DeletionsImage withPurged(TreePMap<Uuid, TopicHistory> byId, TreePSet<DatedTopic> byTime) {
         return new DeletionsImage(keptById, histories, markedById, idsByFormerName, byId, keptByTime, byTime,
                 keptPartitions, markers);
     }
@@ -239,5 +240,17 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
     @Override
     public String toString() {
         return keptById.size() + " kept and " + purged.size() + " purged topics";
+    }
+
+    /** An entry of an index by time. Topics with the same time are in the order of their ids. */
+    record DatedTopic(long atMs, Uuid id) implements Comparable<DatedTopic> {
+        static DatedTopic of(KeptTopic topic) {
+            return new DatedTopic(topic.deletedAtMs(), topic.id());
+        }
+
+        @Override
+        public int compareTo(DatedTopic other) {
+            return atMs == other.atMs ? id.compareTo(other.id) : Long.compare(atMs, other.atMs);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.common.metadata.image;
 
+import io.tidemark.common.metadata.image.ClusterDelta.ChangedKeys;
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.AclRemoved;
 import io.tidemark.common.metadata.record.BackupChanged;

@@ -1,7 +1,6 @@
 package io.tidemark.common.metadata.image;
 
 import io.tidemark.common.metadata.record.BackupChanged;
-import io.tidemark.common.metadata.record.BrokerRegistered;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.SnapshotFooter;
 import io.tidemark.common.metadata.record.SnapshotHeader;
@@ -53,11 +52,7 @@ public final class ImageWriter implements Iterator<MetadataRecord> {
         add(image.quorum().voters().values(), each -> record().setVoterAdded(each));
         if (image.producerIds().nextProducerId() > 0)
             add(List.of(image.producerIds().last()), each -> record().setProducerIdsAllocated(each));
-        add(image.brokers().all(), each -> record().setBrokerRegistered(registration(each)));
-    }
-
-    private static BrokerRegistered registration(BrokerImage broker) {
-        return broker.registration();
+        add(image.brokers().all(), each -> record().setBrokerRegistered(each.registration()));
     }
 
     private void addSettings(ClusterImage image) {

@@ -17,7 +17,7 @@ import org.apache.kafka.common.Uuid;
  *   <li>epochs are not negative; directories are known for all replicas or for none.
  * </ul>
  *
- * <p>There may be a million of these in memory: each takes 40 bytes, and lists are shared ({@link ListInterner}).
+ * <p>There may be a million of these in memory: each takes 40 bytes, and lists are shared ({@link PartitionReplay}).
  * Fields that most partitions do not use are behind one reference, {@link RareFields}.
  */
 public final class PartitionImage {

@@ -10,35 +10,13 @@ import org.pcollections.TreePMap;
 /**
  * All topics, by id and by name. Look-ups are logarithmic in the number of topics, iteration is in the order
  * of ids (and of names, for {@link #names}).
+ *
+ * @param partitionCount the number of partitions of all topics
  */
-public final class TopicsImage {
+public record TopicsImage(TreePMap<Uuid, TopicImage> byId, TreePMap<String, Uuid> idsByName, int partitionCount,
+        PartitionTotals counts) {
     static final TopicsImage EMPTY = new TopicsImage(TreePMap.empty(), TreePMap.empty(), 0,
             PartitionTotals.NONE);
-
-    private final TreePMap<Uuid, TopicImage> byId;
-    private final TreePMap<String, Uuid> idsByName;
-    private final int partitionCount;
-    private final PartitionTotals counts;
-
-    TopicsImage(TreePMap<Uuid, TopicImage> byId, TreePMap<String, Uuid> idsByName, int partitionCount,
-            PartitionTotals counts) {
-        this.byId = byId;
-        this.idsByName = idsByName;
-        this.partitionCount = partitionCount;
-        this.counts = counts;
-    }
-
-    TreePMap<Uuid, TopicImage> byId() {
-        return byId;
-    }
-
-    TreePMap<String, Uuid> idsByName() {
-        return idsByName;
-    }
-
-    public PartitionTotals counts() {
-        return counts;
-    }
 
     public @Nullable TopicImage topic(Uuid id) {
         return byId.get(id);
@@ -92,11 +70,6 @@ public final class TopicsImage {
 
     public int size() {
         return byId.size();
-    }
-
-    /** The number of partitions of all topics. */
-    public int partitionCount() {
-        return partitionCount;
     }
 
     /** The number of replicas that are assigned to a broker, including those that a reassignment adds or removes. */

@@ -23,7 +23,7 @@ final class TopicsReplay {
     /** The topics that changed, deleted ones included. */
     private final Map<Uuid, MutableTopic> mutable = new HashMap<>();
 
-    private final ListInterner interner = new ListInterner();
+    private final PartitionReplay partitions = new PartitionReplay();
     private int partitionCount;
 
     /** The topic of the last event, cached because the next event is usually about the same topic. */
@@ -78,7 +78,7 @@ final class TopicsReplay {
         if (partition != topic.partitions.size())
             throw new ContradictingRecord("partition %d of topic '%s' was created, but its next one is %d"
                     .formatted(partition, topic.image.name(), topic.partitions.size()));
-        PartitionImage now = PartitionReplay.created(event, interner);
+        PartitionImage now = partitions.created(event);
         topic.partitions.add(now);
         topic.changed.set(partition);
         partitionCount++;
@@ -101,7 +101,7 @@ final class TopicsReplay {
 
     private PartitionImage changed(MutableTopic topic, PartitionImage was, PartitionChanged event) {
         try {
-            return PartitionReplay.changed(was, event, interner);
+            return partitions.changed(was, event);
         } catch (IllegalArgumentException e) {
             throw new ContradictingRecord("partition %d of topic '%s' cannot have changed: %s"
                     .formatted(event.getPartition(), topic.image.name(), e.getMessage()), e);

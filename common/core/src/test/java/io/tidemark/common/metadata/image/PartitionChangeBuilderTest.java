@@ -14,9 +14,8 @@ class PartitionChangeBuilderTest {
     private static final Uuid TOPIC = new Uuid(1, 1);
     private static final ReplicaDirectories DIRECTORIES = ReplicaDirectories
             .of(List.of(new Uuid(5, 1), new Uuid(5, 2)));
-    private final PartitionImage was = PartitionReplay
-            .created(Events.partition(TOPIC, 0, 1, 2).setPartitionEpoch(7).setLeaderEpoch(3).build(),
-                    new ListInterner());
+    private final PartitionImage was = new PartitionReplay()
+            .created(Events.partition(TOPIC, 0, 1, 2).setPartitionEpoch(7).setLeaderEpoch(3).build());
 
     @Test
     void anEditThatChangesNothingIsNoEvent() {
@@ -54,11 +53,11 @@ class PartitionChangeBuilderTest {
         assertThat(with.directories().get(1)).isEqualTo(new Uuid(5, 2));
         BrokerIds reversed = BrokerIds.of(2, 1);
         PartitionChangeBuilder moved = new PartitionChangeBuilder(TOPIC, 0, with).replicas(reversed);
-        assertThat(PartitionReplay.changed(with, event(moved), new ListInterner()).directories().isUnknown())
+        assertThat(new PartitionReplay().changed(with, event(moved)).directories().isUnknown())
                 .isTrue();
         PartitionChangeBuilder same = new PartitionChangeBuilder(TOPIC, 0, with).directories(DIRECTORIES)
                 .replicas(reversed);
-        assertThat(PartitionReplay.changed(with, event(same), new ListInterner()).directories())
+        assertThat(new PartitionReplay().changed(with, event(same)).directories())
                 .isEqualTo(DIRECTORIES);
     }
 
@@ -67,7 +66,7 @@ class PartitionChangeBuilderTest {
     }
 
     private PartitionImage replayed(PartitionChanged event) {
-        return PartitionReplay.changed(was, event, new ListInterner());
+        return new PartitionReplay().changed(was, event);
     }
 
     private static PartitionChanged event(PartitionChangeBuilder builder) {

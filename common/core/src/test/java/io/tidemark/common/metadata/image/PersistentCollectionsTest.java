@@ -99,14 +99,13 @@ class PersistentCollectionsTest {
     }
 
     private static PartitionImage image(int epoch) {
-        return PartitionReplay.created(
-                Events.partition(new Uuid(1, 1), 0, 1).setPartitionEpoch(epoch).build(),
-                new ListInterner());
+        return new PartitionReplay().created(
+                Events.partition(new Uuid(1, 1), 0, 1).setPartitionEpoch(epoch).build());
     }
 
     @LevelCost.Check
     void theCostOfSharingAListStaysLevel() {
-        ListInterner interner = new ListInterner();
-        LevelCost.require(ListInterner.MAX_SHARED, i -> interner.brokers(1, _ -> i));
+        PartitionReplay interner = new PartitionReplay();
+        LevelCost.require(PartitionReplay.MAX_SHARED, i -> interner.internBrokers(1, _ -> i));
     }
 }

@@ -43,15 +43,7 @@ import kotlin.ranges.IntRange;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a descriptor into a syntax tree. Map entries stay nested messages, so that all messages keep their indexes. */
-final class Decompiler {
-
-    private final FileDescriptorProto file;
-    private final OptionCodec options;
-
-    Decompiler(FileDescriptorProto file, OptionCodec options) {
-        this.file = file;
-        this.options = options;
-    }
+record Decompiler(FileDescriptorProto file, OptionCodec options) {
 
     ProtoFileElement decompile() {
         Set<Integer> exported = new HashSet<>(file.getPublicDependencyList());

@@ -37,19 +37,11 @@ import kotlin.ranges.IntRange;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a syntax tree into a descriptor, with the full type names, map entries and synthetic oneofs of protoc's. */
-final class ProtoCompiler {
+record ProtoCompiler(ProtoFileElement file, OptionCodec options) {
 
     private static final Pattern MAP_KEY = Pattern.compile("([su]?int|s?fixed)(32|64)|bool|string");
     private static final Pattern HEXADECIMAL = Pattern.compile("(-?)0[xX](\\p{XDigit}{1,16})");
     private static final Pattern WORD = Pattern.compile("[\\w.+-]{1,1024}");
-
-    private final ProtoFileElement file;
-    private final OptionCodec options;
-
-    ProtoCompiler(ProtoFileElement file, OptionCodec options) {
-        this.file = file;
-        this.options = options;
-    }
 
     FileDescriptorProto compile(String path, NameScope scope) {
         FileDescriptorProto.Builder out = FileDescriptorProto.newBuilder().setName(path);

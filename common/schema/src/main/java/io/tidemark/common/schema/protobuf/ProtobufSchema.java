@@ -2,7 +2,9 @@ package io.tidemark.common.schema.protobuf;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.squareup.wire.schema.internal.parser.ProtoFileElement;
 import io.tidemark.common.schema.CompatibilityPolicy;
 import io.tidemark.common.schema.Incompatibility;
@@ -12,9 +14,13 @@ import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.schema.SchemaSource;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A Protobuf file, linked with its imports. */
@@ -66,9 +72,32 @@ public final class ProtobufSchema implements ParsedSchema {
         return ProtoIdentity.of(ProtoNormalizer.normalize(tree, scope(tree)));
     }
 
+    /** Finds what links here, but not in protoc or in the clients that compile a registered schema. */
     @Override
     public List<String> defects() {
-        return ProtoDefects.of(file);
+        List<String> found = new ArrayList<>(conflictingTypes());
+        if (ProtoLinker.hasImplicitImport(file))
+            found.add("The schema declares options, so it must import \"google/protobuf/descriptor.proto\"");
+        if (file.toProto().getSyntax().equals("proto3"))
+            ProtoFiles.messages(List.of(file)).stream().flatMap(message -> message.getFields().stream())
+                    .filter(FieldDescriptor::hasDefaultValue).forEach(field -> found.add("The field '"
+                            + field.getFullName()
+                            + "' has a default, which proto3 does not permit: remove it"));
+        return found;
+    }
+
+    /** Two versions of one file can be imported under different paths. */
+    private List<String> conflictingTypes() {
+        Map<String, GenericDescriptor> byName = new HashMap<>();
+        return ProtoFiles.withImports(file).stream()
+                .flatMap(source -> Stream.<GenericDescriptor>concat(source.getMessageTypes().stream(),
+                        source.getEnumTypes().stream()))
+                .filter(type -> !byName.computeIfAbsent(type.getFullName(), _ -> type).toProto()
+                        .equals(type.toProto()))
+                .map(type -> "The type '" + type.getFullName() + "' is declared in '"
+                        + type.getFile().getName()
+                        + "', and differently in another file: import only one version of it")
+                .toList();
     }
 
     @Override

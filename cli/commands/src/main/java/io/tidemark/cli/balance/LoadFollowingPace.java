@@ -2,8 +2,8 @@ package io.tidemark.cli.balance;
 
 import io.tidemark.cli.reassign.PlanExecution.CopyPace;
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.admin.plan.BrokerLatency;
 import io.tidemark.common.admin.plan.Latencies;
+import io.tidemark.common.admin.plan.LoadSample.BrokerLatency;
 import io.tidemark.common.balance.CopyRateControl;
 import io.tidemark.common.port.Clock;
 import java.util.Map;

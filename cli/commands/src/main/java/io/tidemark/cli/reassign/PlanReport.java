@@ -1,9 +1,9 @@
 package io.tidemark.cli.reassign;
 
 import io.tidemark.cli.reassign.PlanExecution.PlanView;
-import io.tidemark.common.admin.plan.BrokerChange;
 import io.tidemark.common.admin.plan.PlannedMove;
 import io.tidemark.common.admin.plan.ReassignmentPlan;
+import io.tidemark.common.admin.plan.ReassignmentPlan.BrokerChange;
 import io.tidemark.common.admin.plan.ReplicaLayout;
 import io.tidemark.common.admin.text.BrokerIdList;
 import io.tidemark.common.admin.text.ConsoleText;

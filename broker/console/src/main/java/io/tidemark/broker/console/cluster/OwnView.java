@@ -2,7 +2,7 @@ package io.tidemark.broker.console.cluster;
 
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.admin.cluster.ControllerSilence;
+import io.tidemark.common.admin.cluster.MetadataFreshness;
 import io.tidemark.common.status.BalancePart;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
@@ -31,7 +31,7 @@ public record OwnView(List<Node> brokers, NodeStatusResponse status, TroublePart
     }
 
     public boolean hasLostControllers() {
-        return ControllerSilence.isLost(status);
+        return MetadataFreshness.hasLostControllers(status);
     }
 
     /** Returns a text that changes when the diagnosis is certainly out of date. */

@@ -1,5 +1,6 @@
 package io.tidemark.cli.kafka.nodes;
 
+import io.tidemark.cli.CommandGroup;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.cli.cluster.ConnectionOptions;
 import io.tidemark.cli.kafka.KafkaTable;
@@ -24,15 +25,8 @@ import picocli.CommandLine.Option;
     KafkaClusterTool.ListApiVersions.class, KafkaClusterTool.UnregisterBrokerId.class,
     KafkaClusterTool.UnregisterControllerId.class}, footer = {
         "", "Example:", "  kafka-cluster.sh cluster-id --bootstrap-server 127.0.0.1:9092"})
-public final class KafkaClusterTool extends ConsoleCommand {
+public final class KafkaClusterTool extends CommandGroup {
     private static final int COLUMN_WIDTH = 10;
-
-    /** Called without a subcommand, which is an error. */
-    @Override
-    public Integer call() {
-        throw usageError(
-                "Specify a subcommand: cluster-id, list-endpoints, api-versions, unregister or unregister-controller");
-    }
 
     @Command(name = "cluster-id", description = "Prints the cluster's id.")
     static final class PrintId extends ClusterToolAction {

@@ -77,9 +77,9 @@ public final class ClusterClient implements AutoCloseable {
         DIAGNOSIS,
 
         /**
-         * A request has most of the time of its operation: the cluster would take a second one for a new change, and might
-         * refuse it because the first has succeeded. That leaves little time for a bootstrap server that hangs, so the client
-         * begins at a {@link ResponsiveServer}.
+         * A request has most of the time of its operation: the cluster would take a second one for a new change, and
+         * might refuse it because the first has succeeded. That leaves little time for a bootstrap server that hangs,
+         * so the client begins at a {@link ResponsiveServer}.
          */
         CHANGE
     }

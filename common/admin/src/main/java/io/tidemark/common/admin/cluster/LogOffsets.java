@@ -36,11 +36,15 @@ public final class LogOffsets {
     private static final int AVAILABLE_TIMEOUT_MS = 10_000;
     /** How far the clock of the operator's machine may be behind. */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+    /** Long enough for an election. */
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(3);
+    private static final long RETRY_BACKOFF_MS = 250;
     private static final String FOR_ALL = "'latest' stands for the end of each partition";
 
     private final ClusterClient clusterClient;
-    private final PartitionLeaders leaders;
     private final IsolationLevel isolation;
+    /** The partitions that were seen with a leader, and are not looked up again. */
+    private final Set<TopicPartition> led = new HashSet<>();
 
     /** Counts the records of open transactions, too. */
     public LogOffsets(ClusterClient clusterClient) {
@@ -53,7 +57,6 @@ public final class LogOffsets {
      */
     public LogOffsets(ClusterClient clusterClient, IsolationLevel isolation) {
         this.clusterClient = clusterClient;
-        this.leaders = new PartitionLeaders(clusterClient);
         this.isolation = isolation;
     }
 
@@ -143,11 +146,11 @@ public final class LogOffsets {
     /** Looks up the offsets of those partitions whose leaders respond, for a command that shows what it can. */
     public AvailableOffsets available(Collection<TopicPartition> partitions, OffsetSpec spec)
             throws CommandException {
-        Map<TopicPartition, String> missing = leaders.missing(partitions);
-        List<TopicPartition> led = partitions.stream().filter(each -> !missing.containsKey(each)).toList();
-        ListOffsetsResult result = request(led, spec, AVAILABLE_TIMEOUT_MS);
+        Map<TopicPartition, String> missing = leaderless(partitions);
+        List<TopicPartition> asked = partitions.stream().filter(each -> !missing.containsKey(each)).toList();
+        ListOffsetsResult result = request(asked, spec, AVAILABLE_TIMEOUT_MS);
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        for (TopicPartition each : led) {
+        for (TopicPartition each : asked) {
             // A failure becomes a value first: ClusterClient would ask a node for the cause of each timeout.
             KafkaFuture<ListOffsetsResultInfo> found = result.partitionResult(each);
             Throwable failure = found.toCompletionStage().handle((_, cause) -> cause).toCompletableFuture()
@@ -192,7 +195,7 @@ public final class LogOffsets {
 
     private Map<TopicPartition, Long> list(Collection<TopicPartition> partitions, OffsetSpec spec)
             throws CommandException {
-        leaders.require(partitions);
+        requireLeaders(partitions);
         Map<TopicPartition, Long> offsets = new HashMap<>();
         clusterClient.await(request(partitions, spec, null).all())
                 .forEach((partition, info) -> offsets.put(partition, info.offset()));
@@ -208,61 +211,44 @@ public final class LogOffsets {
     }
 
     /**
-     * Finds the partitions that have no leader before a request for them is made: the admin client would ask for metadata
-     * without a pause until its timeout. Owned by one thread, which it blocks.
+     * The admin client would ask for the metadata of a partition without a leader, without a pause, until its timeout.
+     * So this waits until all partitions have a leader, and fails with the names of those that get none.
      */
-    private static final class PartitionLeaders {
-        /** Long enough for an election. */
-        private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(3);
-
-        private static final long RETRY_BACKOFF_MS = 250;
-
-        private final ClusterClient clusterClient;
-
-        /** The partitions that were seen with a leader, and are not looked up again. */
-        private final Set<TopicPartition> led = new HashSet<>();
-
-        PartitionLeaders(ClusterClient clusterClient) {
-            this.clusterClient = clusterClient;
-        }
-
-        /** Waits until all partitions have a leader; fails with the names of those that get none. */
-        void require(Collection<TopicPartition> partitions) throws CommandException {
-            long startNanos = SystemClock.INSTANCE.monotonicNanos();
-            Map<TopicPartition, String> missing = missing(partitions);
-            while (!missing.isEmpty()) {
-                CommandException failure = new CommandException(AvailableOffsets.describe(missing));
-                if (SystemClock.INSTANCE.monotonicNanos() - startNanos > LEADER_TIMEOUT.toNanos()) {
-                    requireTopics(missing.keySet());
-                    throw failure;
-                }
-                RepeatableRequest.pause(RETRY_BACKOFF_MS, failure);
-                missing = missing(partitions);
+    private void requireLeaders(Collection<TopicPartition> partitions) throws CommandException {
+        long startNanos = SystemClock.INSTANCE.monotonicNanos();
+        Map<TopicPartition, String> missing = leaderless(partitions);
+        while (!missing.isEmpty()) {
+            CommandException failure = new CommandException(AvailableOffsets.describe(missing));
+            if (SystemClock.INSTANCE.monotonicNanos() - startNanos > LEADER_TIMEOUT.toNanos()) {
+                requireTopics(missing.keySet());
+                throw failure;
             }
+            RepeatableRequest.pause(RETRY_BACKOFF_MS, failure);
+            missing = leaderless(partitions);
         }
+    }
 
-        /** A missing topic has better advice than its partitions. */
-        private void requireTopics(Set<TopicPartition> partitions) throws CommandException {
-            Set<String> topics = partitions.stream().map(TopicPartition::topic)
-                    .collect(Collectors.toCollection(TreeSet::new));
-            topics.removeAll(clusterClient.existingTopics(topics, null).keySet());
-            if (!topics.isEmpty())
-                throw clusterClient.missingTopic(topics.iterator().next());
-        }
+    /** A missing topic has better advice than its partitions. */
+    private void requireTopics(Set<TopicPartition> partitions) throws CommandException {
+        Set<String> topics = partitions.stream().map(TopicPartition::topic)
+                .collect(Collectors.toCollection(TreeSet::new));
+        topics.removeAll(clusterClient.existingTopics(topics, null).keySet());
+        if (!topics.isEmpty())
+            throw clusterClient.missingTopic(topics.iterator().next());
+    }
 
-        /** Returns the partitions that have no leader now, each with the reason. */
-        Map<TopicPartition, String> missing(Collection<TopicPartition> partitions) throws CommandException {
-            Set<String> topics = partitions.stream().filter(each -> !led.contains(each))
-                    .map(TopicPartition::topic).collect(Collectors.toSet());
-            Map<TopicPartition, TopicPartitionInfo> existing = topics.isEmpty() ? Map.of()
-                    : TopicPartitions.byId(clusterClient.existingTopics(topics, null).values());
-            existing.keySet().stream().filter(each -> TopicPartitions.hasLeader(existing.get(each)))
-                    .forEach(led::add);
-            Map<TopicPartition, String> missing = new HashMap<>();
-            partitions.stream().filter(each -> !led.contains(each))
-                    .forEach(each -> missing.put(each,
-                            existing.containsKey(each) ? "no leader" : "no such partition"));
-            return missing;
-        }
+    /** Returns the partitions that have no leader now, each with the reason. */
+    private Map<TopicPartition, String> leaderless(Collection<TopicPartition> partitions) throws CommandException {
+        Set<String> topics = partitions.stream().filter(each -> !led.contains(each))
+                .map(TopicPartition::topic).collect(Collectors.toSet());
+        Map<TopicPartition, TopicPartitionInfo> existing = topics.isEmpty() ? Map.of()
+                : TopicPartitions.byId(clusterClient.existingTopics(topics, null).values());
+        existing.keySet().stream().filter(each -> TopicPartitions.hasLeader(existing.get(each)))
+                .forEach(led::add);
+        Map<TopicPartition, String> missing = new HashMap<>();
+        partitions.stream().filter(each -> !led.contains(each))
+                .forEach(each -> missing.put(each,
+                        existing.containsKey(each) ? "no leader" : "no such partition"));
+        return missing;
     }
 }

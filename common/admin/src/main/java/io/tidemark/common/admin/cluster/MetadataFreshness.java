@@ -24,6 +24,8 @@ import org.apache.kafka.common.Node;
  */
 public final class MetadataFreshness {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
+    /** Brokers send heartbeats every half second; a node that has missed three of them is out of contact. */
+    public static final long MAX_SILENCE_MS = 1_500;
 
     /** The bound on the nodes that are asked one after the other, until one answers. */
     private static final int MAX_NODES = 3;
@@ -57,11 +59,17 @@ public final class MetadataFreshness {
                     new Node(-1, server.getHostString(), server.getPort()),
                     NodeStatusRequest.getDefaultInstance());
             if (result instanceof Answered answered)
-                return Optional.of(answered.status()).filter(ControllerSilence::isLost);
+                return Optional.of(answered.status()).filter(MetadataFreshness::hasLostControllers);
             if (!(result instanceof NotAnswered))
                 return Optional.empty();
         }
         return Optional.empty();
+    }
+
+    /** Whether a node's metadata may be old: it is not ready, and no active controller has answered it for a while. */
+    public static boolean hasLostControllers(NodeStatusResponse status) {
+        long silentMs = status.getControllerSilentMs();
+        return !status.getReady() && (silentMs < 0 || silentMs >= MAX_SILENCE_MS);
     }
 
     /** Throws an exception that names the age of the metadata if it is not current; called after the output. */

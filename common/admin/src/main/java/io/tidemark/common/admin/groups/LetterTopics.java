@@ -27,7 +27,7 @@ public record LetterTopics(@Nullable String setting, List<String> automatic) {
     /** Looks them up for a group whose settings are known. */
     public static LetterTopics read(ClusterClient cluster, String group, ResourceSettings settings)
             throws CommandException {
-        return among(cluster.await(cluster.admin().listTopics().names()), group, settings.get(SETTING));
+        return among(cluster.topicNames(false), group, settings.get(SETTING));
     }
 
     /** Selects them from the names of existing topics. */

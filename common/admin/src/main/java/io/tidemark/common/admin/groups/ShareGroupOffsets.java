@@ -2,6 +2,7 @@ package io.tidemark.common.admin.groups;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.TopicPartitions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -66,7 +67,7 @@ public final class ShareGroupOffsets {
         } catch (CommandException withoutRight) {
             return;
         }
-        if (topic.partitions().stream().anyMatch(each -> each.leader() == null || each.leader().isEmpty()))
+        if (!topic.partitions().stream().allMatch(TopicPartitions::hasLeader))
             throw new CommandException(
                     ("The state of the share group is unavailable: %1$s has partitions without a "
                             + "leader; 'tidemark explain topic %1$s' says why").formatted(topic.name()));

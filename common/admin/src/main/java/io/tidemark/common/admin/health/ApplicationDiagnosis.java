@@ -7,7 +7,6 @@ import java.util.List;
 
 /** Derives findings about the topology and the tasks of a streams group; its members are judged as other consumers. */
 public record ApplicationDiagnosis(ObservedApplication application) {
-
     /** The findings, the most fundamental first. */
     public static List<HealthFinding> of(ObservedApplication application) {
         ApplicationDiagnosis diagnosis = new ApplicationDiagnosis(application);

@@ -41,7 +41,8 @@ final class DamageFindings {
                         + ", which leads, and no replica that can be reached has them intact.",
                 "Start the brokers that are down: the records are repaired as soon as one of them has them. If none has, "
                         + "they are lost: the log of broker " + broker
-                        + " names their offsets, and 'tidemark records delete' removes everything up to there.").affecting(names);
+                        + " names their offsets, and 'tidemark records delete' removes everything up to there.")
+                .affecting(names);
     }
 
     private static HealthFinding damagedFollower(int broker, PartitionNames names) {
@@ -50,6 +51,7 @@ final class DamageFindings {
                         + " has damaged records.",
                 "No replica that can be reached has them intact, or they have just been found.",
                 "They are repaired as soon as another replica has them; 'tidemark log scrub' tries it at once. Check the disk "
-                        + "of broker " + broker + ".").affecting(names);
+                        + "of broker " + broker + ".")
+                .affecting(names);
     }
 }

@@ -98,7 +98,8 @@ final class RemoteStorageFindings {
                         + " are missing or damaged in the remote storage.",
                 "Consumers get CORRUPT_MESSAGE in " + partitionOf(first) + " at " + first.getDamage() + ".",
                 "Restore the objects from a backup or an earlier version; the broker reads them again by itself. "
-                        + "Otherwise move the consumers past these offsets, or delete the records up to there.").affecting(names);
+                        + "Otherwise move the consumers past these offsets, or delete the records up to there.")
+                .affecting(names);
     }
 
     private static HealthFinding refusing(int broker, PartitionNames names) {
@@ -106,6 +107,7 @@ final class RemoteStorageFindings {
                 "Broker " + broker + " refuses new records for " + names.counted("partition") + ".",
                 "The segments that wait for their upload take more than remote.log.backlog.max.disk.percent of its disk.",
                 "It accepts records again when they are uploaded; until then raise that share, or set "
-                        + "remote.log.backlog.policy to delete, which loses those segments.").affecting(names);
+                        + "remote.log.backlog.policy to delete, which loses those segments.")
+                .affecting(names);
     }
 }

@@ -22,6 +22,8 @@ public final class ShareGroupDiagnosis {
     /** The most keys that are reported for a group. */
     private static final int MAX_KEYS = 5;
 
+    private record KeyOfPartition(SharedPartition partition, BlockedKeyStatus key) {}
+
     private final ObservedShareGroup group;
     private final Subject subject;
     private final List<HealthFinding> findings = new ArrayList<>();
@@ -80,8 +82,6 @@ public final class ShareGroupDiagnosis {
                 names);
     }
 
-    private record KeyOfPartition(SharedPartition partition, BlockedKeyStatus key) {}
-
     private static SharePartitionStatus status(SharedPartition partition) {
         return Objects.requireNonNullElse(partition.inFlight(), SharePartitionStatus.getDefaultInstance());
     }
@@ -134,7 +134,8 @@ public final class ShareGroupDiagnosis {
                                 : " To see the key, a client needs Read on the topic, and the batch must be intact."),
                 isStuck(key)
                         ? "Look for that offset in the logs of the members. A member that rejects it frees the key."
-                        : "Records of one key are processed one at a time, so more members do not help: use finer keys.",
+                        : "Records of one key are processed one at a time, so more members do not help: "
+                                + "use finer keys.",
                 names(List.of(partition)));
     }
 

@@ -99,7 +99,8 @@ final class WriterFindings {
                         + " or move its partitions. To hold such writers back instead, run "
                         + configCommand(outrun.stream().map(each -> each.observed().topic()).distinct()
                                 .toList(), ALL_ACKS)
-                        + ".").affecting(names);
+                        + ".")
+                .affecting(names);
     }
 
     private static HealthFinding describeCatchUp(int leader, List<SlowedPartition> paced) {

@@ -62,7 +62,7 @@ public record CopyThrottle(ClusterClient client) {
 
     /** Removes the limit from all topics. */
     public void remove() throws CommandException {
-        remove(client.await(client.admin().listTopics().names()));
+        remove(client.topicNames(false));
     }
 
     /** Removes the limit from some topics, and the rate. */

@@ -7,6 +7,7 @@ import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.port.Clock;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -22,6 +23,16 @@ public record LoadSample(Map<Integer, BrokerStorage> storage, Map<TopicPartition
         long latencyNanos) {
     private static final long DURATION_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long PAUSE_MS = 200;
+
+    /** Measures how quickly brokers answer. */
+    @FunctionalInterface
+    public interface BrokerLatency {
+        /**
+         * Asks the leaders of some partitions, and returns the nanoseconds until all have answered; empty if one of
+         * them cannot answer now.
+         */
+        OptionalLong measure(Map<TopicPartition, TopicPartitionInfo> partitions) throws CommandException;
+    }
 
     /** Measures latencies, and how much replicas grow from the storage of a layout to the one afterwards. */
     public static LoadSample take(ClusterClient client, Clock clock, BrokerLatency probe,

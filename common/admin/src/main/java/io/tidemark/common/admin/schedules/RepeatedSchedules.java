@@ -1,6 +1,7 @@
 package io.tidemark.common.admin.schedules;
 
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.schedules.ScheduleClient.TargetCheck;
 import io.tidemark.common.wire.ScheduleHeaders;
 import io.tidemark.common.wire.ScheduleOrigin;
 import java.nio.ByteBuffer;
@@ -213,12 +214,5 @@ final class RepeatedSchedules {
     private static String text(ConsumerRecord<byte[], byte[]> record, String header) {
         Header found = record.headers().lastHeader(header);
         return found == null || found.value() == null ? "" : Utils.utf8(found.value());
-    }
-
-    /** Decides whether a search of some targets for deliveries can be trusted. */
-    @FunctionalInterface
-    public interface TargetCheck {
-        /** Fails if one of them may still get deliveries that were made elsewhere, or before its deletion. */
-        void require(Set<String> targets) throws CommandException;
     }
 }

@@ -7,7 +7,6 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.common.admin.cluster.ResourceSettings;
 import io.tidemark.common.admin.cluster.TopicPartitions;
-import io.tidemark.common.admin.schedules.RepeatedSchedules.TargetCheck;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.ScheduleListing;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
@@ -41,9 +41,11 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the leaders of one topic for its pending schedules. They list those whose targets the user may read or write. */
 public final class ScheduleClient {
@@ -54,10 +56,22 @@ public final class ScheduleClient {
     private static final int RETRY_PAUSE_MS = 100;
     /** For how long partitions are asked again, or a read may make no progress. That covers a failover. */
     private static final int PATIENCE_MS = 5_000;
+    /** The same for {@link #resume}: longer than a failover, and than the default timeout of a transaction. */
+    private static final int RESUME_PATIENCE_MS = 75_000;
+    private static final String TRANSACTIONAL_ID_PREFIX = "tidemark-resume-";
+
+    /** Decides whether a search of some targets for deliveries can be trusted. */
+    @FunctionalInterface
+    public interface TargetCheck {
+        /** Fails if one of them may still get deliveries that were made elsewhere, or before its deletion. */
+        void require(Set<String> targets) throws CommandException;
+    }
 
     private final ClusterClient cluster;
     private final Clock clock;
     private TopicDescription topic;
+    /** Exists only during {@link #resume}, from its first tombstone on. */
+    private @Nullable Producer<byte[], byte[]> transactional;
 
     private ScheduleClient(ClusterClient cluster, Clock clock, TopicDescription topic) {
         this.cluster = cluster;
@@ -174,8 +188,48 @@ public final class ScheduleClient {
         ScheduleOverview overview = earliest(0);
         if (!overview.unanswered().isEmpty())
             throw new CommandException("Nothing was resumed. " + overview.warnings().getFirst());
-        return new ScheduleResumption(cluster, clock, topic.name(), targetCheck)
-                .run(overview.schedulers().stream().anyMatch(SchedulerStatus::getPaused), isDryRun);
+        // A user who may not lift the pause must fail before any schedule is ended.
+        setUnpaused(true);
+        boolean isPaused = overview.schedulers().stream().anyMatch(SchedulerStatus::getPaused);
+        long repeated = isPaused ? endRepeated(isDryRun, targetCheck) : 0;
+        setUnpaused(isDryRun);
+        return repeated;
+    }
+
+    /** Ends the {@link RepeatedSchedules}, or only counts them in a dry run. */
+    private long endRepeated(boolean isDryRun, TargetCheck targetCheck) throws CommandException {
+        try (Consumer<byte[], byte[]> committed = consumer(IsolationLevel.READ_COMMITTED);
+                Consumer<byte[], byte[]> uncommitted = consumer(IsolationLevel.READ_UNCOMMITTED)) {
+            return new RepeatedSchedules(topic.name(), new RangeReader(committed, clock, RESUME_PATIENCE_MS),
+                    new RangeReader(uncommitted, clock, RESUME_PATIENCE_MS), targetCheck,
+                    isDryRun ? null : this::transactionalProducer, RepeatedSchedules.MAX_BYTES).end();
+        } catch (KafkaException e) {
+            throw cluster.failure(e);
+        } finally {
+            if (transactional != null)
+                transactional.close();
+            transactional = null;
+        }
+    }
+
+    private Consumer<byte[], byte[]> consumer(IsolationLevel isolation) throws CommandException {
+        return cluster.consumer(RangeReader.settings(isolation, "earliest"), Map.of());
+    }
+
+    private Producer<byte[], byte[]> transactionalProducer() throws CommandException {
+        if (transactional == null) {
+            transactional = cluster.producer(
+                    Map.of(ProducerConfig.ACKS_CONFIG, "all", ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true,
+                            ProducerConfig.TRANSACTIONAL_ID_CONFIG, TRANSACTIONAL_ID_PREFIX + topic.name()),
+                    Map.of());
+            transactional.initTransactions();
+        }
+        return transactional;
+    }
+
+    private void setUnpaused(boolean onlyValidates) throws CommandException {
+        cluster.alterConfigs(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()),
+                Map.of(ScheduleTopics.PAUSE, "false"), List.of(), onlyValidates);
     }
 
     private TopicPartition partitionOf(byte[] id) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.plan.ReassignmentPlan.BrokerChange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.tidemark.common.admin.health.read;
 
-import io.tidemark.common.admin.cluster.ControllerSilence;
+import io.tidemark.common.admin.cluster.MetadataFreshness;
 import io.tidemark.common.admin.cluster.NodeStatusResult;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
 import io.tidemark.common.admin.health.ObservedQuorum;
@@ -36,7 +36,7 @@ final class QuorumReader {
 
     /** @param request asks the active controller to describe the quorum */
     ObservedQuorum read(Supplier<KafkaFuture<QuorumInfo>> request) {
-        if (!statuses.isEmpty() && statuses.stream().allMatch(ControllerSilence::isLost))
+        if (!statuses.isEmpty() && statuses.stream().allMatch(MetadataFreshness::hasLostControllers))
             return lost();
         try {
             return describe(request.get().get());
@@ -53,7 +53,7 @@ final class QuorumReader {
         if (!(cause instanceof RetriableException))
             return new Unknown(String.valueOf(cause.getMessage()), false);
         Long silentMs = shortestSilenceMs();
-        return silentMs == null || silentMs >= ControllerSilence.MAX_SILENCE_MS ? lost()
+        return silentMs == null || silentMs >= MetadataFreshness.MAX_SILENCE_MS ? lost()
                 : new Unknown("the active controller did not describe them in time", true);
     }
 

@@ -54,8 +54,7 @@ public final class MirrorService implements BrokerService {
     private Parts createParts() {
         int brokerId = broker.config().nodeId();
         SourceClients clients = new SourceClients(faults);
-        MirrorCopies copies = new MirrorCopies(broker.replicas(), broker.images(), brokerId, broker.clock(),
-                clients,
+        MirrorCopies copies = new MirrorCopies(broker.replicas(), brokerId, broker.clock(), clients,
                 controller);
         MirrorSynchronizer synchronizer = new MirrorSynchronizer(broker, groups, controller, clients,
                 broker.replicas().shards().getLast().shard(), faults);

@@ -16,10 +16,14 @@ import io.tidemark.common.mirror.SourceMetadata;
 import io.tidemark.common.mirror.SourceQuotas;
 import io.tidemark.controller.decision.mirror.CopiedAcls;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -35,9 +39,12 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
+import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeAclsRequest;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** The part of a round that copies ACLs and quotas. */
 record AccessSync(SyncRound round) {
@@ -79,13 +86,25 @@ record AccessSync(SyncRound round) {
     private void apply(Set<AclAdded> source, boolean allowsWithoutAcl) {
         ClusterImage image = round.here().image();
         String mirror = round.source().mirror().getName();
+        Map<ResourceType, NavigableSet<String>> names = new EnumMap<>(ResourceType.class);
         Set<AclAdded> confined = new AclConfinement(image, round.source().mirror(), round.metadata(),
-                new SourceNames(round.source())::of).confine(source, round.findings());
+                type -> names.computeIfAbsent(type, this::readNames)).confine(source, round.findings());
         Set<AclAdded> acls = new DetachedTopics(image, mirror, round.metadata()).wantedAcls(confined,
                 CopiedAcls.copiedBy(image, mirror), allowsWithoutAcl, round.findings());
         if (differs(acls) && !round
                 .apply(SourceMetadata.newBuilder().setAcls(SourceAcls.newBuilder().addAllAcls(acls))))
             throw new SyncFailure("No topic is created while ACLs of the source are missing here.");
+    }
+
+    /** Reads the groups or the transactional ids that the source shows; returns none for other types. */
+    private NavigableSet<String> readNames(ResourceType type) {
+        return round.source().brokerIds().stream().map(round.source()::broker)
+                .flatMap(broker -> switch (type) {
+                    case GROUP -> broker.listGroups().stream().map(ListGroupsResponseData.ListedGroup::groupId);
+                    case TRANSACTIONAL_ID ->
+                        broker.listTransactionalIds(new ListTransactionsRequestData()).stream();
+                    default -> Stream.<String>empty();
+                }).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private void requireAuthorizer() {

@@ -2,7 +2,6 @@ package io.tidemark.broker.mirror.sync;
 
 import io.tidemark.broker.group.committed.OffsetTable;
 import io.tidemark.broker.group.state.GroupKeys;
-import io.tidemark.broker.mirror.port.SyncFailure;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -24,8 +23,6 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
-import org.apache.kafka.common.message.ListGroupsRequestData;
-import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
@@ -113,11 +110,8 @@ final class GroupSync {
 
     /** States are read before offsets, so the offsets of an idle group include its members' last commits. */
     private void copyFrom(SourceAdmin.Broker broker) {
-        ListGroupsResponseData listed = broker.call(new ListGroupsRequestData(),
-                ListGroupsResponseData.class);
-        SyncFailure.requireSuccess(listed.errorCode(), "groups", "Describe");
         List<ListedGroup> groups = new ArrayList<>();
-        for (ListedGroup each : listed.groups()) {
+        for (ListedGroup each : broker.listGroups()) {
             if (!isSelected.test(each.groupId()) || !(round.isCheck() || isCoordinatedHere(each.groupId())))
                 continue;
             if (each.protocolType().equals("share"))

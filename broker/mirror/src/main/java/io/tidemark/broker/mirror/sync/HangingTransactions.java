@@ -16,7 +16,6 @@ import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
-import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -108,12 +107,7 @@ record HangingTransactions(SourceAdmin source, SyncFindings findings, long wallM
         Set<PartitionProducer> coordinated = new HashSet<>();
         for (int id : source.brokerIds()) {
             SourceAdmin.Broker broker = source.broker(id);
-            if (!broker.supports(ApiKeys.LIST_TRANSACTIONS))
-                continue;
-            ListTransactionsResponseData listed = broker.call(request, ListTransactionsResponseData.class);
-            SyncFailure.requireSuccess(listed.errorCode(), "transactions", "Describe");
-            for (var each : describe(broker,
-                    listed.transactionStates().stream().map(state -> state.transactionalId()).toList())) {
+            for (var each : describe(broker, broker.listTransactionalIds(request))) {
                 SyncFailure.requireSuccess(each.errorCode(), "transactions", "Describe");
                 each.topics().forEach(topic -> topic.partitions().forEach(number -> coordinated
                         .add(new PartitionProducer(new TopicPartition(topic.topic(), number),

@@ -22,6 +22,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
+import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -93,6 +98,21 @@ final class SourceAdmin implements AutoCloseable {
 
         <R> R call(ApiMessage request, Class<R> response) {
             return waiter.await(send(request, response::cast));
+        }
+
+        List<ListedGroup> listGroups() {
+            ListGroupsResponseData listed = call(new ListGroupsRequestData(), ListGroupsResponseData.class);
+            SyncFailure.requireSuccess(listed.errorCode(), "groups", "Describe");
+            return listed.groups();
+        }
+
+        /** Returns none if the source lacks the request. */
+        List<String> listTransactionalIds(ListTransactionsRequestData request) {
+            if (!supports(ApiKeys.LIST_TRANSACTIONS))
+                return List.of();
+            ListTransactionsResponseData listed = call(request, ListTransactionsResponseData.class);
+            SyncFailure.requireSuccess(listed.errorCode(), "transactions", "Describe");
+            return listed.transactionStates().stream().map(state -> state.transactionalId()).toList();
         }
     }
 

@@ -2,6 +2,7 @@ package io.tidemark.broker.mirror.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.mirror.copy.PartitionCopy.UncheckedTime;
 import org.junit.jupiter.api.Test;
 
 class UncheckedTimeTest {

@@ -72,7 +72,7 @@ final class MirrorSite implements Workload {
     @Override
     public void onProcessCreated(ClusterBroker.Incarnation incarnation, Executor io) {
         int id = incarnation.broker().id;
-        copies.put(id, new MirrorCopies(incarnation.replicas, incarnation.images, id, world.scheduler.clock(),
+        copies.put(id, new MirrorCopies(incarnation.replicas, id, world.scheduler.clock(),
                 (shard, _, to, port, listener) -> new SimulatedLink(host(id), (SimulatedShard) shard,
                         world.link.host(to), port, listener),
                 (_, change, done) -> submit(change, done)));

@@ -2,6 +2,7 @@ package io.tidemark.broker.backup.job;
 
 import io.tidemark.broker.backup.store.BlockReader;
 import io.tidemark.broker.backup.store.BlockWriter;
+import io.tidemark.broker.backup.store.BlockingSink;
 import io.tidemark.broker.backup.store.PointCatalog;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.TransferWindow;
@@ -111,5 +112,29 @@ public record BackupContext(BrokerContext broker, MirrorController controller, O
         if (image().features().level(KnownFeatures.METADATA_VERSION) < KnownFeatures.WITH_BACKUPS)
             throw new IOException("Backups need level " + KnownFeatures.WITH_BACKUPS
                     + " of metadata.version: upgrade all nodes, then run 'tidemark features upgrade'.");
+    }
+
+    /**
+     * Admits the uploads of a job, and counts them as its progress. A throttle lets an upload start at once and delays
+     * the next one, so an upload counts only after that delay. Used by the thread of its job.
+     */
+    static final class UploadProgress implements BlockingSink<Integer> {
+        private final TransferThrottle throttle;
+        private final BlockingSink<Long> pause;
+        private final BackupJob job;
+        private int uncountedBytes;
+
+        UploadProgress(TransferThrottle throttle, BlockingSink<Long> pause, BackupJob job) {
+            this.throttle = throttle;
+            this.pause = pause;
+            this.job = job;
+        }
+
+        @Override
+        public void accept(Integer bytes) throws IOException {
+            throttle.admit(bytes, pause);
+            job.advance(uncountedBytes);
+            uncountedBytes = bytes;
+        }
     }
 }

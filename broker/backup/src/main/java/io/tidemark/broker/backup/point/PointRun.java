@@ -3,6 +3,7 @@ package io.tidemark.broker.backup.point;
 import io.tidemark.broker.backup.job.BackupContext;
 import io.tidemark.broker.backup.job.BackupJob;
 import io.tidemark.broker.backup.job.BrokerSteps;
+import io.tidemark.broker.backup.job.DeletedTopicFailure;
 import io.tidemark.broker.backup.job.LeaderReports;
 import io.tidemark.broker.backup.job.PointStep;
 import io.tidemark.broker.backup.job.StepResult;
@@ -17,15 +18,20 @@ import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SavedRange;
 import io.tidemark.broker.backup.store.SavedTopic;
 import io.tidemark.broker.backup.store.SecretCipher;
+import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.mirror.BackupChange;
 import io.tidemark.common.status.BackupRequest;
 import io.tidemark.replication.objectstore.DamagedObjectException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.TopicIdPartition;
 
 /** One attempt at a restore point, on the coordinator. Used by the thread of its job. */
 record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCipher> cipher, BackupJob job) {
@@ -148,6 +154,37 @@ record PointRun(BackupContext context, BrokerSteps brokers, Optional<SecretCiphe
         } catch (DamagedObjectException e) {
             throw new IOException(
                     e.getMessage() + " Check that backup.url leads to the same store on all brokers.", e);
+        }
+    }
+
+    /**
+     * The topics and partitions of a cut. None of its commits or offsets can depend on what was created, undeleted or
+     * restored after they were noted, so it leaves that out. Only the schemas count whenever they come, since any
+     * record may need them.
+     *
+     * @param paused the image after the offsets were noted, and before the ends were
+     * @param image newer than the cut
+     */
+    record CutScope(ClusterImage paused, ClusterImage image, String excludedTopics) {
+        List<TopicImage> topics() {
+            return TopicScope.saved(image, excludedTopics).stream()
+                    .filter(each -> hasLasted(each) || each.name().equals(RegistryTopic.NAME)).toList();
+        }
+
+        private boolean hasLasted(TopicImage topic) {
+            PartitionImage first = paused.topics().partition(topic.id(), 0);
+            return first != null && !paused.mirrors().isBeingRestored(topic.id())
+                    && !DeletedTopicFailure.wasDeleted(image,
+                            new TopicIdPartition(topic.id(), 0, topic.name()), first.leaderEpoch());
+        }
+
+        int partitionCount(TopicImage topic) {
+            return Objects.requireNonNullElse(paused.topics().topic(topic.id()), topic).partitions().size();
+        }
+
+        /** Throws unless the reports prove that no other broker has led any part of the cut. */
+        void requireNoted(StepResult noted) throws TransientFailure {
+            LeaderReports.requireAll(TopicScope.inCut(image, topics()), this::partitionCount, noted);
         }
     }
 }

@@ -19,19 +19,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 
-/** Measures the log directories of this broker for the restores of the cluster. Safe on any thread. */
-public final class LocalDisks {
+/**
+ * Measures the log directories of this broker for the restores of the cluster. Safe on any thread.
+ *
+ * @param thread may block
+ */
+public record LocalDisks(BrokerContext broker, Executor thread) {
     /** A restore stays half a reserve, and at least this much, above the level at which deleted topics are purged. */
     private static final long MIN_MARGIN_BYTES = 16L << 20;
-
-    private final BrokerContext broker;
-    private final Executor thread;
-
-    /** The thread may block. */
-    public LocalDisks(BrokerContext broker, Executor thread) {
-        this.broker = broker;
-        this.thread = thread;
-    }
 
     /** Responds to a {@link DiskQuery} on any thread. */
     public void measure(ByteString query, Consumer<BackupResponse> respond) {

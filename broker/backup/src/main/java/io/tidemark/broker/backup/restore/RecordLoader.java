@@ -7,10 +7,16 @@ import io.tidemark.broker.backup.job.RestoreStep;
 import io.tidemark.broker.backup.store.LogExtent;
 import io.tidemark.replication.cursor.BatchCursor;
 import io.tidemark.replication.objectstore.DamagedObjectException;
+import io.tidemark.replication.producer.TransactionMarker;
 import io.tidemark.replication.record.BatchRewrite;
 import io.tidemark.replication.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
  * Appends a saved log to a read-only partition, from where that ends and up to a limit, with the offsets and epochs of
@@ -108,8 +114,18 @@ final class RecordLoader implements IntactBlocks.ExtentSink {
             fillUpTo(end, batch.leaderEpoch());
         } else {
             log.append(SavedBatches.parse(batch, () -> batch.isControl()
-                    ? SyntheticBatches.abortInsteadOf(batch) : BatchRewrite.endingBefore(batch, end)));
+                    ? abortInsteadOf(batch) : BatchRewrite.endingBefore(batch, end)));
         }
+    }
+
+    /** Returns an abort marker that takes the place of another marker. */
+    private static ByteBuffer abortInsteadOf(RecordBatch batch) {
+        TransactionMarker marker = TransactionMarker.read(batch);
+        return MemoryRecords.withEndTransactionMarker(batch.baseOffset(), batch.maxTimestamp(),
+                batch.leaderEpoch(), batch.producerId(), batch.producerEpoch(),
+                new EndTransactionMarker(ControlRecordType.ABORT,
+                        marker == null ? TransactionMarker.NO_COORDINATOR : marker.coordinatorEpoch()))
+                .buffer();
     }
 
     @Override
@@ -145,9 +161,27 @@ final class RecordLoader implements IntactBlocks.ExtentSink {
             return;
         gap.setAbortedCount(tail.transactions().size()).setAbortedFromOffset(tail.transactions().stream()
                 .mapToLong(RestoredLog.UnendedTransaction::firstOffset).min().orElseThrow());
-        log.append(SyntheticBatches.aborts(
+        log.append(aborts(
                 tail.transactions().stream().limit(limit.getEndOffset() - log.nextOffset()).toList(),
                 log.nextOffset(), tail.lastEpoch(), extent.getMaxTimestampMs()));
+    }
+
+    /**
+     * Returns an abort marker for each transaction, with consecutive offsets. A marker has no negative time or epoch.
+     */
+    private static ByteBuffer aborts(List<RestoredLog.UnendedTransaction> transactions, long offset, int leaderEpoch,
+            long timestampMs) {
+        EndTransactionMarker abort = new EndTransactionMarker(ControlRecordType.ABORT,
+                TransactionMarker.NO_COORDINATOR);
+        List<ByteBuffer> markers = new ArrayList<>();
+        for (RestoredLog.UnendedTransaction each : transactions)
+            markers.add(MemoryRecords
+                    .withEndTransactionMarker(offset + markers.size(), Math.max(0, timestampMs),
+                            leaderEpoch, each.producerId(), (short) Math.max(0, each.producerEpoch()), abort)
+                    .buffer());
+        ByteBuffer joined = ByteBuffer.allocate(markers.stream().mapToInt(ByteBuffer::remaining).sum());
+        markers.forEach(joined::put);
+        return joined.flip();
     }
 
     /** Lets the log end at an offset, so that a later run continues there, and no new record gets a lost one's offset. */

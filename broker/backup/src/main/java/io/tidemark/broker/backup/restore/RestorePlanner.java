@@ -3,21 +3,31 @@ package io.tidemark.broker.backup.restore;
 import io.tidemark.broker.access.TopicReaders;
 import io.tidemark.broker.backup.job.BackupContext;
 import io.tidemark.broker.backup.job.BackupJob;
+import io.tidemark.broker.backup.job.LogGap;
+import io.tidemark.broker.backup.job.StepResult;
 import io.tidemark.broker.backup.store.BlockKind;
 import io.tidemark.broker.backup.store.BlockReader;
+import io.tidemark.broker.backup.store.LogExtent;
+import io.tidemark.broker.backup.store.PartitionId;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
+import io.tidemark.broker.backup.store.SavedLog;
+import io.tidemark.broker.backup.store.SavedRange;
 import io.tidemark.broker.backup.store.SavedTopic;
+import io.tidemark.broker.backup.store.TransferWindow;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.LostObject;
 import io.tidemark.common.status.RestoreArguments;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 
 /** Makes the plan of a restore, and checks all that can be checked before anything changes. */
 record RestorePlanner(BackupContext context, RestoreArguments arguments, RestoreOutcome outcome,
@@ -125,5 +135,50 @@ record RestorePlanner(BackupContext context, RestoreArguments arguments, Restore
         return applyRetention(outcome.leaveOut(plan, refused, RetentionForecast.refusal(refused)
                 + " They are left out: repeat the command with one of these options and --point "
                 + PointName.of(plan.point()) + "."), blocks);
+    }
+
+    /**
+     * Finds the gaps that the objects known as lost would leave in a restore. It reads these objects again, since they
+     * may have been put back. Used by the thread of its job.
+     */
+    record DamageForecast(IntactBlocks blocks, Set<String> lostObjects, TransferWindow downloads, BackupJob job) {
+        StepResult gapsOf(RestorePlan plan) throws IOException {
+            Map<Uuid, PlannedTopic> topics = plan.unfinished().stream()
+                    .collect(Collectors.toMap(PlannedTopic::savedId, each -> each));
+            LogGaps gaps = new LogGaps();
+            blocks.forEachLog(plan.point(), log -> {
+                PlannedTopic topic = topics.get(PartitionId.of(log).topicId());
+                if (topic != null && log.getPartition() < topic.partitions().size())
+                    probe(topic, log, gaps);
+            });
+            downloads.drain();
+            return gaps.toResult().build();
+        }
+
+        private void probe(PlannedTopic topic, SavedLog log, LogGaps gaps) throws IOException {
+            job.checkCancelled();
+            SavedRange range = topic.partitions().get(log.getPartition());
+            blocks.download(log, downloads, new IntactBlocks.ExtentSink() {
+                @Override
+                public boolean wants(LogExtent extent) {
+                    return extent.getBaseOffset() < range.endOffset()
+                            && (extent.getLayout() == LogExtent.Layout.PAGE
+                                    || lostObjects.contains(blocks.blocks().objectOf(extent.getBlock())));
+                }
+
+                @Override
+                public void accept(LogExtent extent, ByteBuffer batches) throws IOException {
+                    job.checkCancelled();
+                }
+
+                @Override
+                public void lose(LogExtent extent, String cause) {
+                    gaps.add(LogGap.newBuilder().setTopic(topic.name()).setPartition(log.getPartition())
+                            .setBaseOffset(extent.getBaseOffset())
+                            .setEndOffset(Math.min(extent.getEndOffset(), range.endOffset())).setObjectCount(1)
+                            .setCause(cause).build());
+                }
+            });
+        }
     }
 }

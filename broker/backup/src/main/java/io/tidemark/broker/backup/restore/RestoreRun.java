@@ -30,7 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Carries out the plan of a restore, on the broker that the command has asked. Used by the thread of its job. */
-final class RestoreRun {
+record RestoreRun(BackupContext context, BrokerSteps brokers, RestoreArguments arguments,
+        RestoreOutcome outcome, BackupJob job) {
     /** How long it repeats its steps without any progress. */
     private static final int PATIENCE_MS = 120_000;
     private static final int RETRY_MS = 250;
@@ -40,21 +41,6 @@ final class RestoreRun {
     private static final int SETTINGS_KIB_PER_CHANGE = 1_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoreRun.class);
-
-    private final BackupContext context;
-    private final BrokerSteps brokers;
-    private final RestoreArguments arguments;
-    private final BackupJob job;
-    private final RestoreOutcome outcome;
-
-    RestoreRun(BackupContext context, BrokerSteps brokers, RestoreArguments arguments, RestoreOutcome outcome,
-            BackupJob job) {
-        this.context = context;
-        this.brokers = brokers;
-        this.arguments = arguments;
-        this.outcome = outcome;
-        this.job = job;
-    }
 
     /**
      * ACLs come before the topics that they protect, and offsets before clients may write.

@@ -2,6 +2,7 @@ package io.tidemark.broker.backup.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.backup.job.BackupContext.UploadProgress;
 import io.tidemark.sim.SimulatedClock;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;

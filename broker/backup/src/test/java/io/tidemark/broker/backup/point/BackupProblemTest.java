@@ -2,6 +2,7 @@ package io.tidemark.broker.backup.point;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.backup.point.PointSchedule.BackupProblem;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.record.BackupChanged;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import io.tidemark.broker.backup.job.BackupJob;
 import io.tidemark.broker.backup.job.LogLimit;
 import io.tidemark.broker.backup.job.RestoreStep;
+import io.tidemark.broker.backup.restore.PointSelection.OwnHistory;
+import io.tidemark.broker.backup.restore.RestorePlanner.DamageForecast;
 import io.tidemark.broker.backup.store.BlockKind;
 import io.tidemark.broker.backup.store.ObjectAudit;
 import io.tidemark.broker.backup.store.PartitionId;

@@ -5,6 +5,7 @@ import io.tidemark.broker.coordinator.CoordinatorRuntime.QueryCallback;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.TopicSettings;
+import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
@@ -21,7 +22,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Brings this broker's part of the catalog up to date in each interval. Owned by the shard that applies the metadata. */
-public final class CatalogJob {
+public final class CatalogJob implements BrokerService {
     /**
      * What the job uses.
      *
@@ -56,16 +57,19 @@ public final class CatalogJob {
     }
 
     /** Starts the job. Safe on any thread. */
+    @Override
     public void begin() {
         ports.transfers.shard().execute(() -> passIn(intervalMs));
     }
 
     /** Ends the job. Safe on any thread. */
+    @Override
     public void close() {
         isClosed = true;
     }
 
     /** Notes the broker epoch that this process has got. */
+    @Override
     public void onRegistered(long epoch) {
         brokerEpoch = epoch;
         startIfRegistered();
@@ -85,6 +89,7 @@ public final class CatalogJob {
     }
 
     /** Notes the deleted topics that may have objects. Called after the new image was published. */
+    @Override
     public void onDelta(ClusterDelta delta) {
         for (TopicDelta each : delta.topics().values()) {
             TopicImage gone = each.after() == null ? each.before() : null;

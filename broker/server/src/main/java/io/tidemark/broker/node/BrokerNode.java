@@ -9,6 +9,7 @@ import io.tidemark.broker.http.HttpLimits;
 import io.tidemark.broker.http.HttpListener;
 import io.tidemark.broker.latency.SlowDiskExchange;
 import io.tidemark.broker.metrics.NetworkMetrics;
+import io.tidemark.broker.net.ClientListener;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.link.LinkSecurity;
@@ -23,6 +24,7 @@ import io.tidemark.common.budget.MemoryBudgets;
 import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.DynamicBrokerConfig;
+import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.QuorumKeys;
@@ -56,6 +58,8 @@ import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.directory.SyncedLogs;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -360,7 +364,7 @@ final class BrokerNode {
         SyncedLogs synced = SyncedLogs.in(logs);
         BrokerDescription description = new BrokerDescription(config.nodeId(),
                 BrokerDescription.newIncarnation(environment.randomness()),
-                AdvertisedListeners.of(config, network.listeners()),
+                advertisedListeners(),
                 config.get(ListenerKeys.BROKER_RACK), ids, previousEpoch,
                 SyncedReplicas.of(synced.brokerEpoch(), synced.partitions()),
                 BrokerAuthorizers.featuresOf(config));
@@ -370,6 +374,23 @@ final class BrokerNode {
                 environment.faults());
         return new ControllerClient(on, description, clusterId, voters, SessionTiming.of(config),
                 this::onDelta, registration);
+    }
+
+    /**
+     * Returns the addresses that the broker registers with: the inter-broker listener first, and with the actual port
+     * of each listener whose configured port is 0.
+     */
+    private List<Listener> advertisedListeners() {
+        Map<String, Integer> ports = new HashMap<>();
+        for (ClientListener each : network.listeners())
+            ports.put(each.listener().name(), each.listener().port());
+        String first = config.listeners().interBroker();
+        return config.listeners().advertised().stream()
+                .map(each -> new Listener(each.name(), each.protocol(),
+                        each.advertisedHost(),
+                        each.port() == 0 ? ports.getOrDefault(each.name(), 0) : each.port()))
+                .sorted(Comparator.comparing((Listener each) -> !each.name().equals(first)))
+                .toList();
     }
 
     // ---- stopping

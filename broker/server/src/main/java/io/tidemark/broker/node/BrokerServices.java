@@ -11,6 +11,9 @@ import io.tidemark.broker.api.telemetry.TelemetryService;
 import io.tidemark.broker.backup.BackupService;
 import io.tidemark.broker.backup.point.CutSources;
 import io.tidemark.broker.catalog.BackupOrigin;
+import io.tidemark.broker.catalog.Catalog;
+import io.tidemark.broker.catalog.CatalogJob;
+import io.tidemark.broker.catalog.RemoteStorage;
 import io.tidemark.broker.console.ConsoleService;
 import io.tidemark.broker.coordinator.CoordinatorService;
 import io.tidemark.broker.deleted.DeletedTopicService;
@@ -49,6 +52,7 @@ import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.replication.directory.LogDirectory;
+import io.tidemark.replication.objectstore.Transfers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -130,9 +134,9 @@ final class BrokerServices {
                 new DiskService(context, replicas.host()),
                 new DeletedTopicService(broker, context.store(), context.environment().disk(),
                         Map.of(StateKind.OFFSETS, groups.coordinators()::keptTopics, StateKind.SHARES,
-                                share.coordinators()::storedTopics)),
-                new CatalogService(context, replicas.remoteStorage(), groups.coordinators()),
-                records,
+                                share.coordinators()::storedTopics)));
+        replicas.remoteStorage().map(this::catalogJob).ifPresent(services::add);
+        Collections.addAll(services, records,
                 new ClusterService(context.config(), context.images(), context.forwarding(), broker.topics(),
                         context.environment().logLevels()),
                 new TlsService(context), new TelemetryService(broker, faults),
@@ -141,6 +145,15 @@ final class BrokerServices {
                 context.plugins(),
                 new SearchService(broker, registry.values(), quotas.requests(), faults, heapBytes),
                 console, rest);
+    }
+
+    private CatalogJob catalogJob(RemoteStorage storage) {
+        return new CatalogJob(
+                new CatalogJob.Ports(new Catalog(storage.store()), storage.writer(),
+                        storage.transfers(context.metadataShard()), context.images(),
+                        groups.coordinators()::committedStates, context.environment().clock(),
+                        Transfers.backoff(context.environment().randomness())),
+                storage.intervalMs());
     }
 
     private List<StoredRecoverySetting> recoverySettings() {

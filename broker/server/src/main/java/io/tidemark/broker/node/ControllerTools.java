@@ -6,6 +6,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.tidemark.broker.access.Authorization;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRouter;
+import io.tidemark.broker.api.ErrorResponses;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.api.RequestFilter;
 import io.tidemark.broker.api.RequestHandler;
@@ -30,6 +31,7 @@ import io.tidemark.common.task.Outcome;
 import io.tidemark.common.tls.ListenerTls;
 import io.tidemark.common.tls.NodeTls;
 import io.tidemark.controller.call.ForwardRequest;
+import io.tidemark.controller.decision.Refusal;
 import io.tidemark.controller.node.ToolGateway;
 import io.tidemark.controller.rpc.ConfiguredTls;
 import io.tidemark.controller.rpc.ToolServer;
@@ -37,7 +39,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Serves Kafka's tools on a controller's port (KIP-919), with a broker's connections, access rules and handlers. They
@@ -45,12 +49,16 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * node.
  */
 final class ControllerTools implements ToolServer, RequestFilter {
+    /** The most resources in one DescribeConfigs, whose response has a thousand times the size of the request. */
+    static final int MAX_DESCRIBED = 1_000;
+
     private static final int REST_MS = 5_000;
 
     /** How long an outdated image stays in memory if no request replaces it. */
     private static final int REFRESH_MS = 10_000;
 
     private final ToolGateway controller;
+    private final boolean hasAuthorizer;
     private final ShardGroup shards;
     private final MetadataCache images;
     private final NodeAuthentication authentication;
@@ -63,6 +71,7 @@ final class ControllerTools implements ToolServer, RequestFilter {
             Optional<AuthorizerPlugin> authorizer)
             throws IOException {
         this.controller = controller;
+        hasAuthorizer = !config.get(SecurityKeys.AUTHORIZER_CLASS_NAME).isEmpty();
         Clock clock = environment.clock();
         Listener listener = ConfiguredTls.listener(config);
         images = new MetadataCache(config, null);
@@ -85,9 +94,7 @@ final class ControllerTools implements ToolServer, RequestFilter {
                 () -> images.settings().broker());
         ClusterService cluster = new ClusterService(config, images, forwarding, new TopicCreator(forwarding),
                 logLevels);
-        boolean hasAuthorizer = !config.get(SecurityKeys.AUTHORIZER_CLASS_NAME).isEmpty();
-        return new ApiRouter(config.nodeId(), cluster.controllerHandlers(),
-                List.of(this, new ToolRequestFilter(hasAuthorizer, images), authorization),
+        return new ApiRouter(config.nodeId(), cluster.controllerHandlers(), List.of(this, authorization),
                 (_, _, responder) -> responder.closeConnection(), controller::image);
     }
 
@@ -119,12 +126,34 @@ final class ControllerTools implements ToolServer, RequestFilter {
 
     /** Takes the newest metadata before each request, so that the controller need not queue its changes for tools. */
     @Override
+    @SuppressWarnings("unchecked") // A key has one type of response.
     public <Q extends ApiMessage, R extends ApiMessage> RequestHandler<Q, R> before(ApiHandler<Q, R> api,
             RequestHandler<Q, R> next) {
         return (request, responder) -> {
             refresh();
-            next.handle(request, responder);
+            refusal(request.body()).ifPresentOrElse(
+                    refusal -> responder.respond((R) ErrorResponses.of(api.key(), request.version(),
+                            request.body(), refusal.error(), refusal.why())),
+                    () -> next.handle(request, responder));
         };
+    }
+
+    /** Returns why a controller cannot serve a request safely; empty if it can. */
+    private Optional<Refusal> refusal(ApiMessage request) {
+        // Brokers authorize what they forward, so a cluster can have ACLs although its controllers have no authorizer.
+        if (!hasAuthorizer && !images.get().access().aclsById().isEmpty())
+            return Optional.of(new Refusal(Errors.CLUSTER_AUTHORIZATION_FAILED,
+                    "The cluster has ACLs, but this controller has no authorizer.class.name: set it,"
+                            + " or use a broker."));
+        if (request instanceof DescribeConfigsRequestData configs && !isBounded(configs))
+            return Optional.of(new Refusal(Errors.INVALID_REQUEST,
+                    "A controller describes up to " + MAX_DESCRIBED + " resources, each once."));
+        return Optional.empty();
+    }
+
+    private static boolean isBounded(DescribeConfigsRequestData request) {
+        return request.resources().size() == request.resources().stream().limit(MAX_DESCRIBED)
+                .map(each -> each.resourceType() + " " + each.resourceName()).distinct().count();
     }
 
     private void refreshRegularly() {

@@ -21,8 +21,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Forwards requests to a controller, in the calls of the nodes' protocol. Safe on any thread. */
-final class ForwardingToController implements Forwarding {
+/**
+ * Forwards requests to a controller, in the calls of the nodes' protocol. Safe on any thread.
+ *
+ * @param shard the one that owns the client
+ */
+record ForwardingToController(Shard shard, CallSender client) implements Forwarding {
     /** Sends a call, and passes on the body of its response; both on the shard. */
     interface CallSender {
         void forward(ForwardRequest request, long timeoutMs, Consumer<Outcome<ByteString>> done);
@@ -30,15 +34,6 @@ final class ForwardingToController implements Forwarding {
 
     private static final BodyCodec CODEC = new BodyCodec(WireLimits.RESPONSES);
     private static final int DELETED_TOPIC_TIMEOUT_MS = 10_000;
-
-    private final Shard shard;
-    private final CallSender client;
-
-    /** @param shard the one that owns the client */
-    ForwardingToController(Shard shard, CallSender client) {
-        this.shard = shard;
-        this.client = client;
-    }
 
     @Override
     public void forward(ApiKeys key, short version, ApiMessage body, String principal, long timeoutMs,

@@ -7,10 +7,13 @@ import io.tidemark.controller.call.LogEndReport;
 import io.tidemark.controller.client.LogDirectoryStatus;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogStore;
+import io.tidemark.replication.space.DiskSpace;
+import io.tidemark.replication.space.Room;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -18,6 +21,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
 
 /**
  * Reports which log directories of this node have failed, which partitions are in each of them, and which logs were
@@ -25,12 +29,27 @@ import org.apache.kafka.common.Uuid;
  * applies the metadata.
  */
 final class LogStoreStatus implements LogDirectoryStatus {
+    /**
+     * The state of a log directory.
+     *
+     * @param isKnown whether its free space was looked up since the start; until then, the last report remains
+     */
+    private record DiskState(LogDirectory directory, boolean isKnown, Room room, boolean isAmple) {
+        static DiskState of(LogDirectory directory) {
+            DiskSpace space = directory.space();
+            return new DiskState(directory, space.status() != null, space.room(), space.isAmple());
+        }
+    }
+
     private final LogStore store;
     private final DamagedReplicas damage;
     private final LogEndReporter logEnds;
     private final Executor io;
 
-    private final FullDisks fullDisks;
+    /** The disks as {@link #moveCount} last saw them, so that all parts of one report agree. */
+    private List<DiskState> disks;
+    /** A hash of the hosted partitions while a disk is full, and otherwise 0. */
+    private int partitionsHash;
 
     /** The damaged replicas of the last report. */
     private Set<TopicPartition> damaged = Set.of();
@@ -44,7 +63,7 @@ final class LogStoreStatus implements LogDirectoryStatus {
         this.io = io;
         this.store = store;
         this.damage = damage;
-        this.fullDisks = new FullDisks(store);
+        disks = readDisks();
     }
 
     @Override
@@ -76,7 +95,7 @@ final class LogStoreStatus implements LogDirectoryStatus {
         for (TopicPartition each : store.partitions()) {
             LogDirectory location = store.directoryOf(each);
             Uuid id = location == null ? null : location.metaProperties().directoryId();
-            if (location != null && id != null && fullDisks.isKnown(location))
+            if (location != null && id != null && stateOf(location).isKnown)
                 places.put(each, location.failure() == null ? condition(each, location, id) : id);
         }
         return places;
@@ -85,12 +104,20 @@ final class LogStoreStatus implements LogDirectoryStatus {
     private Uuid condition(TopicPartition partition, LogDirectory location, Uuid id) {
         if (damaged.contains(partition))
             return ReplicaDirectories.DAMAGED;
-        return fullDisks.isFull(location, partition.topic()) ? ReplicaDirectories.FULL : id;
+        boolean hasRoom = stateOf(location).room.isEnoughToLead(Topic.isInternal(partition.topic()));
+        return hasRoom ? id : ReplicaDirectories.FULL;
+    }
+
+    private DiskState stateOf(LogDirectory directory) {
+        return disks.stream().filter(disk -> disk.directory.equals(directory)).findAny()
+                .orElseGet(() -> DiskState.of(directory));
     }
 
     @Override
     public Set<Uuid> withLittleRoom() {
-        return fullDisks.withLittleRoom();
+        return disks.stream().filter(disk -> !disk.isAmple)
+                .map(disk -> disk.directory.metaProperties().directoryId()).filter(Objects::nonNull)
+                .collect(Collectors.toSet());
     }
 
     @Override
@@ -100,9 +127,24 @@ final class LogStoreStatus implements LogDirectoryStatus {
         if (!now.equals(damaged))
             changes++;
         damaged = now;
-        if (fullDisks.update())
+        if (updateDisks())
             changes++;
         return store.moveCount() + changes;
+    }
+
+    /** Takes the present state of the disks; returns whether the replicas that are not to lead may have changed. */
+    private boolean updateDisks() {
+        List<DiskState> before = disks;
+        disks = readDisks();
+        int hashBefore = partitionsHash;
+        boolean isAnyFull = disks.stream().anyMatch(disk -> disk.room != Room.FOR_ALL);
+        // New replicas on a full disk are not to lead either.
+        partitionsHash = isAnyFull ? store.partitions().stream().mapToInt(Objects::hashCode).sum() : 0;
+        return !disks.equals(before) || partitionsHash != hashBefore;
+    }
+
+    private List<DiskState> readDisks() {
+        return store.directories().stream().map(DiskState::of).toList();
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.tidemark.broker.node;
 
+import io.tidemark.broker.http.KnownHosts;
+import io.tidemark.broker.http.MonitoringServer;
+import io.tidemark.broker.metrics.ProcessMetrics;
 import io.tidemark.broker.recovery.RecoveryFiles;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigSource;
@@ -7,6 +10,7 @@ import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.config.key.QuorumKeys;
+import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.peer.HostNames;
 import io.tidemark.common.system.IoReason;
 import io.tidemark.controller.identity.IdentityRefused;
@@ -15,6 +19,8 @@ import io.tidemark.controller.raft.RaftRefused;
 import io.tidemark.controller.raft.RaftSettings;
 import io.tidemark.replication.directory.KafkaDirectories;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -33,10 +39,13 @@ public final class Node {
     private final NodeConfig config;
     private final NodeEnvironment environment;
     private final CompletableFuture<String> fatal = new CompletableFuture<>();
-    private @Nullable ControllerNode controller;
     private @Nullable ControllerTools tools;
-    private @Nullable BrokerNode broker;
-    private final NodeMonitoring monitoring;
+    private @Nullable MonitoringServer monitoring;
+    private boolean isStopped;
+    // The monitoring server reads these from the begin of the start to the end of the stop.
+    private volatile @Nullable ControllerNode controller;
+    private volatile @Nullable BrokerNode broker;
+    private volatile boolean isServing;
 
     public Node(NodeConfig config, NodeEnvironment environment) {
         this.config = config;
@@ -46,7 +55,6 @@ public final class Node {
             config.logDirs().forEach(environment.diskLatency()::addLogDirectory);
         if (config.roles().contains(NodeConfig.Role.CONTROLLER))
             environment.diskLatency().addMetadataLog(RaftSettings.directory(config));
-        monitoring = new NodeMonitoring(environment.diskLatency(), environment.allowance());
     }
 
     /**
@@ -74,13 +82,12 @@ public final class Node {
         requireNoRecovery();
         SecurityGuard security = new SecurityGuard(config, environment.disk());
         security.requireEarlierProtections();
-        monitoring.begin(config, environment.clock());
+        startMonitoring();
         awaitListenerHosts();
         BrokerNode newBroker = null;
         if (config.roles().contains(NodeConfig.Role.BROKER)) {
             newBroker = new BrokerNode(config, environment);
             broker = newBroker;
-            monitoring.add(newBroker);
             newBroker.bind();
             newBroker.fatal().thenAccept(fatal::complete);
         } else if (config.get(ListenerKeys.HTTP_LISTENER).isPresent())
@@ -88,13 +95,12 @@ public final class Node {
         if (config.roles().contains(NodeConfig.Role.CONTROLLER)) {
             ControllerNode newController = startController();
             controller = newController;
-            monitoring.add(newController);
             serveTools(newController);
         }
         if (newBroker != null)
             newBroker.serve(controller == null ? Optional::empty : controller::notReadyBecause);
         security.storeProtections();
-        monitoring.onServing();
+        isServing = true;
         return "Node %d serves %s".formatted(config.nodeId(),
                 newBroker == null ? controllers() : newBroker.addresses());
     }
@@ -141,9 +147,55 @@ public final class Node {
         }
     }
 
+    /** Serves metrics and health checks if they have a listener. Without its port, the node still serves clients. */
+    private void startMonitoring() {
+        String address = config.get(ListenerKeys.METRICS_LISTENER).orElse("");
+        if (address.isEmpty())
+            return;
+        int colon = address.lastIndexOf(':');
+        String host = address.substring(0, colon).replace("[", "").replace("]", "");
+        try {
+            monitoring = new MonitoringServer(
+                    new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1))),
+                    new KnownHosts(config, host), MonitoringServer.LIMITS, this::metrics,
+                    this::notReadyBecause, environment.clock());
+            LOG.info("Serving metrics and health checks on {}", address);
+        } catch (IOException e) {
+            LOG.error("Failed to bind metrics.listener {}, so metrics are disabled: {}", address,
+                    e.getMessage());
+        }
+    }
+
+    private List<MetricSource> metrics() {
+        List<MetricSource> sources = new ArrayList<>();
+        sources.add(new ProcessMetrics());
+        sources.add(environment.diskLatency());
+        sources.add(page -> page.gauge("tidemark_failure_allowance_seconds",
+                "The time that this node adds to the timeouts after which it takes a broker for failed.")
+                .add(environment.allowance().ms() / 1_000.0));
+        BrokerNode ofClients = broker;
+        if (ofClients != null)
+            sources.addAll(ofClients.metrics());
+        ControllerNode ofQuorum = controller;
+        if (ofQuorum != null)
+            sources.addAll(ofQuorum.metrics());
+        return sources;
+    }
+
     /** Returns one sentence for each reason why the node is not ready. Safe on any thread that may block. */
     public List<String> notReadyBecause() {
-        return monitoring.notReadyBecause();
+        if (!isServing)
+            return List.of("The node is starting.");
+        List<String> reasons = new ArrayList<>();
+        BrokerNode ofClients = broker;
+        if (ofClients != null)
+            reasons.addAll(ofClients.notReadyBecause());
+        ControllerNode ofQuorum = controller;
+        if (ofQuorum != null && ofClients == null)
+            ofQuorum.notReadyBecause().ifPresent(reasons::add);
+        if (ofQuorum != null && !ofQuorum.hasLeader())
+            reasons.add("No active controller is known.");
+        return reasons;
     }
 
     /** Returns the number of voters that the broker knows; nothing without a broker. Called after the start. */
@@ -168,16 +220,16 @@ public final class Node {
      * would wait for an election, which can take a minute on saturated disks.
      */
     public void stop() throws InterruptedException {
-        BrokerNode oldBroker = broker;
-        broker = null;
-        if (oldBroker != null)
-            oldBroker.stop();
-        ControllerNode oldController = controller;
-        controller = null;
-        if (oldController != null)
-            oldController.close();
+        if (isStopped)
+            return;
+        isStopped = true;
+        if (broker != null)
+            broker.stop();
+        if (controller != null)
+            controller.close();
         if (tools != null)
             tools.close();
-        monitoring.close();
+        if (monitoring != null)
+            monitoring.close();
     }
 }

@@ -7,9 +7,13 @@ import io.tidemark.broker.repair.RequestedScrubs;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.status.ClusterStatus;
 import io.tidemark.broker.status.InitialCatchUp;
-import io.tidemark.broker.status.OwnStatus;
+import io.tidemark.broker.status.Readiness;
 import io.tidemark.broker.status.TierStatuses;
+import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.key.QuorumKeys;
+import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.status.BalancePart;
 import io.tidemark.common.status.DamagedReplica;
@@ -25,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -32,7 +37,8 @@ import java.util.stream.Stream;
 final class StatusService implements BrokerService {
     private final NodeContext context;
     private final ReplicaService replicas;
-    private final OwnStatus own;
+    private final BooleanSupplier isStopping;
+    private final long startedNanos;
     private final InitialCatchUp catchUp;
     private final ClusterStatus cluster;
 
@@ -40,12 +46,9 @@ final class StatusService implements BrokerService {
     StatusService(NodeContext context, ReplicaService replicas, BooleanSupplier isStopping) {
         this.context = context;
         this.replicas = replicas;
+        this.isStopping = isStopping;
+        startedNanos = context.environment().clock().monotonicNanos();
         catchUp = new InitialCatchUp(context.config().nodeId());
-        own = new OwnStatus(context.config(), context.images(), context.environment().clock(),
-                context.environment().version(), isStopping,
-                () -> Stream
-                        .concat(catchUp.notReadyBecause().stream(), context.controllerStart().get().stream())
-                        .toList());
         cluster = new ClusterStatus(context.metadataShard(), context.images(), replicas.host(),
                 replicas.leaderContact(),
                 context.environment().clock());
@@ -63,9 +66,34 @@ final class StatusService implements BrokerService {
         catchUp.onDelta(delta);
     }
 
-    /** Describes the node itself. Safe on any thread. */
+    /** Describes the node itself, in the fields with which each response begins. Safe on any thread. */
     NodeStatusResponse ownStatus() {
-        return own.describe();
+        NodeConfig config = context.config();
+        Clock clock = context.environment().clock();
+        ClusterImage image = context.images().get();
+        Readiness readiness = readiness(image);
+        return NodeStatusResponse.newBuilder()
+                .setReady(readiness.isReady())
+                .addAllNotReadyBecause(readiness.reasonsAgainst())
+                .setNodeId(config.nodeId())
+                .setVersion(context.environment().version())
+                .setWallClockMs(clock.wallMs())
+                .setUptimeMs(TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - startedNanos))
+                .setControllerSilentMs(readiness.controllerSilentMs())
+                .setControllerEpoch(image.epoch())
+                .setMetadataOffset(image.endOffset())
+                .setHasControllerRole(config.roles().contains(NodeConfig.Role.CONTROLLER))
+                .addAllVoterIds(image.quorum().voters().keySet())
+                .build();
+    }
+
+    private Readiness readiness(ClusterImage image) {
+        BrokerImage self = image.brokers().broker(context.config().nodeId());
+        return new Readiness(isStopping.getAsBoolean(), self != null && !self.isFenced(),
+                context.images().stuckMs(), context.images().controllerSilentMs(),
+                context.config().get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS),
+                Stream.concat(catchUp.notReadyBecause().stream(), context.controllerStart().get().stream())
+                        .toList());
     }
 
     @Override

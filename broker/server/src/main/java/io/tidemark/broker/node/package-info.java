@@ -15,7 +15,7 @@
  * accepted but not served would not try another node. The controllers probe the broker's port to detect that it has
  * stopped, but only while it is unfenced.
  *
- * <p>{@code NodeMonitoring} responds to requests for metrics and health before the first of these steps and after the
+ * <p>{@code Node} responds to requests for metrics and health before the first of these steps and after the
  * last one. Without its port the node serves clients all the same.
  *
  * <p>{@code BrokerNode} has that order. What a broker does between its start and its stop is divided into services; a

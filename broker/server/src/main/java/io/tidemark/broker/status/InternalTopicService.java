@@ -10,12 +10,7 @@ import io.tidemark.common.status.InternalTopicsPart;
 import java.util.List;
 
 /** Reports the replication factors that this broker sets for internal topics, and those that it could not create. */
-public final class InternalTopicService implements BrokerService {
-    private final BrokerContext context;
-
-    public InternalTopicService(BrokerContext context) {
-        this.context = context;
-    }
+public record InternalTopicService(BrokerContext context) implements BrokerService {
 
     @Override
     public void onDelta(ClusterDelta delta) {

@@ -14,17 +14,17 @@ import java.util.List;
  * @param sessionTimeoutMs the time after which the controllers fence a silent broker
  * @param catchingUp a sentence for each part of the node that has not caught up since the start
  */
-record Readiness(boolean isStopping, boolean isUnfenced, long stuckMs, long controllerSilentMs,
+public record Readiness(boolean isStopping, boolean isUnfenced, long stuckMs, long controllerSilentMs,
         long sessionTimeoutMs,
         List<String> catchingUp) {
     static final long NEVER = -1;
 
-    boolean isReady() {
+    public boolean isReady() {
         return reasonsAgainst().isEmpty();
     }
 
     /** Returns one sentence for each reason why the node is not ready. */
-    List<String> reasonsAgainst() {
+    public List<String> reasonsAgainst() {
         List<String> reasons = new ArrayList<>();
         if (isStopping)
             reasons.add("The node is shutting down.");

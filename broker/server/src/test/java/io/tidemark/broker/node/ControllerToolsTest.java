@@ -259,7 +259,7 @@ class ControllerToolsTest {
     void whatToolsMayDoIsLimited() throws Exception {
         start(1, "");
         Admin admin = admin("");
-        List<ConfigResource> groups = IntStream.rangeClosed(0, ToolRequestFilter.MAX_DESCRIBED)
+        List<ConfigResource> groups = IntStream.rangeClosed(0, ControllerTools.MAX_DESCRIBED)
                 .mapToObj(each -> new ConfigResource(ConfigResource.Type.GROUP, "g" + each)).toList();
 
         assertThat(admin.describeConfigs(groups.subList(1, groups.size())).all().get())

@@ -1,4 +1,4 @@
-@import io.tidemark.broker.console.topics.TopicLifecyclePages.AddPartitionsForm
+@import io.tidemark.broker.console.topics.TopicPages.AddPartitionsForm
 @import io.tidemark.broker.console.web.Href
 @import io.tidemark.broker.console.web.MenuItem
 @param AddPartitionsForm view

@@ -1,4 +1,4 @@
-@import io.tidemark.broker.console.topics.TopicLifecyclePages.CreateTopicForm
+@import io.tidemark.broker.console.topics.TopicPages.CreateTopicForm
 @import io.tidemark.broker.console.web.Href
 @import io.tidemark.broker.console.web.MenuItem
 @param CreateTopicForm view

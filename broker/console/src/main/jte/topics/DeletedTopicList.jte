@@ -1,4 +1,4 @@
-@import io.tidemark.broker.console.topics.DeletedTopicPages.DeletedTopicList
+@import io.tidemark.broker.console.topics.TopicDeletionPages.DeletedTopicList
 @import io.tidemark.broker.console.web.Formats
 @import io.tidemark.broker.console.web.Href
 @import io.tidemark.broker.console.web.MenuItem

@@ -1,4 +1,4 @@
-@import io.tidemark.broker.console.topics.EmptyTopicPages.EmptyTopicForm
+@import io.tidemark.broker.console.topics.TopicDeletionPages.EmptyTopicForm
 @import io.tidemark.broker.console.web.Formats
 @import io.tidemark.broker.console.web.Href
 @import io.tidemark.broker.console.web.MenuItem

@@ -1,4 +1,4 @@
-@import io.tidemark.broker.console.topics.DeletedTopicPages.PurgeTopicForm
+@import io.tidemark.broker.console.topics.TopicDeletionPages.PurgeTopicForm
 @import io.tidemark.broker.console.web.Formats
 @import io.tidemark.broker.console.web.Href
 @import io.tidemark.broker.console.web.MenuItem

@@ -1,7 +1,7 @@
 package io.tidemark.broker.console;
 
+import com.google.protobuf.Message;
 import io.tidemark.broker.authentication.ListenerAuthentication;
-import io.tidemark.broker.console.link.DelegationHandler;
 import io.tidemark.broker.console.login.ConsoleLogins;
 import io.tidemark.broker.console.login.OidcFlow;
 import io.tidemark.broker.console.login.OidcProvider;
@@ -16,15 +16,29 @@ import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.http.RequestHead;
 import io.tidemark.broker.http.RequestLogin;
+import io.tidemark.broker.net.ClientConnection;
+import io.tidemark.broker.net.DelegatedUser;
 import io.tidemark.broker.operation.NodeOperation;
+import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationCall;
+import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.common.sasl.SaslMechanism;
+import io.tidemark.common.status.ConsolePart;
+import io.tidemark.common.status.Delegation;
+import io.tidemark.common.status.NodeStatusApi;
+import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.NodeStatusResponse;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,10 +46,13 @@ import org.slf4j.LoggerFactory;
 /** Joins the console to a broker. It has no thread, and loads none of its pages, until somebody opens one. */
 public final class ConsoleService implements BrokerService {
     private static final String PATH = "console";
+    /** A console opens many connections. */
+    private static final Duration AUDIT_PERIOD = Duration.ofHours(1);
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleService.class);
 
     private final LinkEnvironment node;
     private final long heapBytes;
+    private final LoginThreads loginThreads = new LoginThreads("console");
     /** Set by the event loop of the HTTP listener. */
     private volatile @Nullable ConsoleLogins console;
 
@@ -44,9 +61,35 @@ public final class ConsoleService implements BrokerService {
         this.heapBytes = heapBytes;
     }
 
+    /** Only a broker that could grant itself any right may act for others, so that it gains nothing by that. */
     @Override
     public List<NodeOperation<?>> operations() {
-        return List.of(DelegationHandler.operation(node));
+        return List.of(new NodeOperation<>(NodeStatusRequest::hasDelegation, NodeStatusRequest::getDelegation,
+                OperationRule.onCluster(AclOperation.CLUSTER_ACTION, AclOperation.ALTER),
+                OperationAudit.oncePer(AUDIT_PERIOD, user -> NodeStatusApi.NAME + " acts for "
+                        + user.getPrincipalType() + ":" + user.getPrincipalName()),
+                this::delegate));
+    }
+
+    /** Hands a connection between brokers over to a user of the console, for the rest of its life. */
+    private void delegate(OperationCall<Delegation> call) {
+        ClientConnection connection = call.connection();
+        String interBroker = node.config().listeners().interBroker();
+        if (connection.identity().isDelegated() || !connection.listenerName().equals(interBroker)) {
+            call.complete(refusal("Only a broker on the listener " + interBroker + " may act for a user"));
+            return;
+        }
+        Consumer<Message.Builder> respond = connection.hold(call, call::complete);
+        LoginThreads.deliver(
+                loginThreads.submit(() -> DelegatedUser.decode(call.arguments(), node.settings().get())),
+                connection.shard(), user -> {
+                    connection.identity().delegateTo(user);
+                    respond.accept(ConsolePart.newBuilder().setDelegated(true));
+                }, objection -> respond.accept(refusal(objection.sentence())));
+    }
+
+    private static Message.Builder refusal(String reason) {
+        return NodeStatusResponse.newBuilder().setMissingRight(reason);
     }
 
     /** Returns the console's pages, unless it is switched off. */

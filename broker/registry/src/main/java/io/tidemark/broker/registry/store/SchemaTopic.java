@@ -24,7 +24,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** The topic {@code _schemas} in the cluster's metadata. It is created by the first change. Safe on any thread. */
-final class SchemaTopic {
+record SchemaTopic(BrokerContext context) {
 
     static final String NAME = RegistryTopic.NAME;
 
@@ -37,12 +37,6 @@ final class SchemaTopic {
             TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG, "1",
             TopicConfig.SEGMENT_BYTES_CONFIG, Integer.toString(SEGMENT_BYTES),
             TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(MAX_MESSAGE_BYTES));
-
-    private final BrokerContext context;
-
-    SchemaTopic(BrokerContext context) {
-        this.context = context;
-    }
 
     @Nullable
     TopicImage image() {

@@ -5,6 +5,10 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.Backoff;
 import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.cold.ColdReader;
+import io.tidemark.replication.compaction.LogCleaning;
+import io.tidemark.replication.compaction.LogCleaningAbortedException;
+import io.tidemark.replication.log.LogConfig;
+import io.tidemark.replication.log.LogConfig.Compaction;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.LogPin;
 import io.tidemark.replication.log.LogRestoration;
@@ -19,9 +23,12 @@ import io.tidemark.replication.record.DamagedLogException;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import io.tidemark.replication.tier.RemotePartition.LocalLog;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,7 +71,7 @@ public final class LeaderTier {
     private final ShardTier shared;
     private final TopicIdPartition partition;
     private final RemotePartition objects;
-    private final RemoteCleaner cleaner;
+    private final RemoteCleaner cleaner = new RemoteCleaner();
     private final Replica replica;
     private final ColdReader reader = ColdReader.background(this::step);
     private final Backoff backoff;
@@ -98,7 +105,6 @@ public final class LeaderTier {
         this.partition = location.partition();
         this.objects = new RemotePartition(shared.store(), shared.writer(), shared.clock(), location,
                 leaderEpoch);
-        this.cleaner = new RemoteCleaner(shared, partition, objects);
         this.replica = replica;
         this.backoff = Transfers.backoff(shared.randomness());
         this.epochStartOffset = epochStartOffset;
@@ -473,5 +479,142 @@ public final class LeaderTier {
     private void setPending(long bytes) {
         shared.health().addPending(bytes - pendingBytes);
         pendingBytes = bytes;
+    }
+
+    /**
+     * Decides when the remote part of a log is compacted, by the same settings as the local part, and holds the
+     * {@link RemoteCompaction} that runs. Owned by the shard, which does not call it while a step runs.
+     */
+    private final class RemoteCleaner {
+        private @Nullable RemoteCompaction running;
+        private long pausedUntilMs;
+
+        /** Returns whether a compaction runs; begins one if it is due and no other one runs on the node. */
+        boolean hasWork(RemoteLog log, LogConfig config, boolean mayBegin) {
+            long nowMs = shared.clock().agreedMs();
+            boolean isAllowed = config.compaction().isOn() && config.tiering().isCopying()
+                    && nowMs >= pausedUntilMs;
+            if (running != null && (running.isDone() || !isAllowed))
+                abort();
+            if (running == null && isAllowed && mayBegin)
+                begin(log, config, nowMs);
+            return running != null;
+        }
+
+        private void begin(RemoteLog log, LogConfig config, long nowMs) {
+            Compaction compaction = config.compaction();
+            List<RemoteSegment> dirty = log.segmentsFrom(log.cleaned().endOffset()).stream()
+                    .takeWhile(each -> compaction.minLagMs() <= 0
+                            || nowMs - Math.max(each.maxTimestampMs(),
+                                    compaction.isFromArrival() ? each.arrivalMs() : 0) >= compaction.minLagMs())
+                    .toList();
+            long expiredBelow = log.cleaned().expiredBelow(compaction.deleteRetentionMs(), nowMs);
+            if ((expiredBelow == 0 && !isDirtyEnough(log, dirty, compaction, nowMs))
+                    || !shared.compactions().tryAcquire())
+                return;
+            long firstOffset = Math.max(log.cleaned().endOffset(), log.startOffset());
+            long endOffset = dirty.isEmpty() ? firstOffset : dirty.getLast().endOffset();
+            running = new RemoteCompaction(shared.store(), objects, shared.reads().files(),
+                    new RemoteCompaction.Plan(firstOffset, endOffset, expiredBelow, nowMs,
+                            config.rolling().segmentBytes(), shared.keyTableBytes().getAsLong()));
+        }
+
+        private static boolean isDirtyEnough(RemoteLog log, List<RemoteSegment> dirty, Compaction config,
+                long nowMs) {
+            if (dirty.isEmpty())
+                return false;
+            long dirtyBytes = sizeOf(dirty);
+            long cleanBytes = sizeOf(log.between(0, dirty.getFirst().baseOffset()));
+            return nowMs - dirty.getFirst().maxTimestampMs() > config.maxLagMs()
+                    || (double) dirtyBytes >= config.minCleanableRatio() * (double) (cleanBytes + dirtyBytes);
+        }
+
+        private static long sizeOf(List<RemoteSegment> segments) {
+            return segments.stream().mapToLong(RemoteSegment::size).sum();
+        }
+
+        /** Returns the next step of the compaction that runs. After a failure of the store it is repeated. */
+        IoSupplier<RemoteLog> nextStep(RemoteLog log) {
+            RemoteCompaction compaction = Objects.requireNonNull(running);
+            int unique = shared.randomness().nextInt(Integer.MAX_VALUE);
+            long retryAtMs = shared.clock().agreedMs() + LogCleaning.RETRY_DELAY_MS;
+            return () -> {
+                try {
+                    return step(compaction, log, unique);
+                } catch (LogCleaningAbortedException | DamagedObjectException | NoSuchFileException
+                        | KafkaException e) {
+                    LOG.warn("Failed to compact {} in remote storage; retrying later: {}", partition,
+                            e.getMessage());
+                    pausedUntilMs = retryAtMs;
+                    return log;
+                }
+            };
+        }
+
+        private RemoteLog step(RemoteCompaction compaction, RemoteLog log, int unique) throws IOException {
+            RemoteLog after = compaction.step(log, unique);
+            shared.copies().copied(compaction.takeProcessedBytes());
+            if (compaction.isDone())
+                LOG.info("Compacted {} in remote storage up to offset {}: removed {} bytes",
+                        partition,
+                        after.cleaned().endOffset(), compaction.removedBytes());
+            return after;
+        }
+
+        /** Ends the compaction that runs, if any; the segments that it has replaced stay so. */
+        void abort() {
+            RemoteCompaction ended = running;
+            running = null;
+            if (ended != null)
+                shared.transfers().execute(() -> {
+                    ended.close();
+                    shared.compactions().release();
+                });
+        }
+    }
+
+    /**
+     * The leader's own copy of a damaged remote segment, or of its end. It may have several parts, since replicas do
+     * not begin their segments at the same offsets. Keeps their files open until it is released.
+     */
+    private record SegmentReupload(RemoteSegment damaged, List<LocalSegment> parts) {
+        /** How many local segments may replace one remote segment. */
+        private static final int MAX_PARTS = 1_000;
+
+        /** Opens the local segments; on the shard. Returns null unless all of them may be uploaded now. */
+        static @Nullable SegmentReupload open(PartitionLog log, RemoteSegment damaged)
+                throws DamagedLogException {
+            List<LocalSegment> parts = new ArrayList<>();
+            long from = Math.max(damaged.baseOffset(), log.logStartOffset());
+            try {
+                while (from < damaged.endOffset()) {
+                    Expected next = new LogRestoration(log).closedWith(from);
+                    if (next == null || !log.isDueForUpload(next.segment().baseOffset())
+                            || parts.size() == MAX_PARTS)
+                        return null;
+                    LocalSegment part = LocalSegment.open(log, next, from);
+                    if (part == null)
+                        return null;
+                    parts.add(part);
+                    from = part.endOffset();
+                }
+                return parts.isEmpty() ? null : new SegmentReupload(damaged, parts);
+            } finally {
+                if (from < damaged.endOffset())
+                    parts.forEach(LocalSegment::release);
+            }
+        }
+
+        /** Uploads the parts, and stores a manifest that lists them in place of the damaged segment. Blocks. */
+        RemoteLog upload(RemotePartition objects, RemoteLog known, long nowMs, int unique) throws IOException {
+            List<RemoteSegment> uploaded = new ArrayList<>();
+            for (LocalSegment part : parts)
+                uploaded.add(objects.upload(part.read(nowMs), unique).endingAt(damaged.endOffset()));
+            return objects.save(known.restoredBy(uploaded));
+        }
+
+        void release() {
+            parts.forEach(LocalSegment::release);
+        }
     }
 }

@@ -1,13 +1,18 @@
 package io.tidemark.replication.tier;
 
+import io.tidemark.replication.compaction.BatchFilter;
 import io.tidemark.replication.compaction.KeyOffsets;
 import io.tidemark.replication.compaction.LogCleaningAbortedException;
 import io.tidemark.replication.cursor.BatchCursor;
+import io.tidemark.replication.objectstore.Contents;
 import io.tidemark.replication.objectstore.ObjectStore;
 import io.tidemark.replication.record.RecordBatch;
+import io.tidemark.replication.record.SharedFile;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,14 +40,17 @@ final class RemoteCompaction implements AutoCloseable {
     private final Plan plan;
     private @Nullable KeyOffsets newest;
     private @Nullable SegmentDownload scanned;
-    private @Nullable RemoteRecordFilter filter;
+    private @Nullable BatchFilter filter;
     private @Nullable RemoteRewrite rewrite;
 
     /** The end of the dirty part; earlier than planned if the table is full. */
     private long endOffset;
     private long scannedUpTo;
     private long rewrittenUpTo;
+    /** Whether the current rewrite has removed anything. */
     private boolean hasRemoved;
+    /** The offset of the first tombstone that was retained. */
+    private long firstTombstone = CleanedPart.NO_TOMBSTONE;
     private boolean isDone;
     private long removedBytes;
     private int processedBytes;
@@ -85,13 +93,13 @@ final class RemoteCompaction implements AutoCloseable {
             return log;
         }
         if (filter == null)
-            filter = new RemoteRecordFilter(newest, plan.expiredBelow, plan.nowMs);
+            filter = new BatchFilter(newest, plan.nowMs);
         List<RemoteSegment> left = rewrittenUpTo < endOffset ? log.between(rewrittenUpTo, endOffset)
                 : List.of();
         if (!left.isEmpty())
             return rewrite(log, rewriteOf(left), filter, unique);
         RemoteLog done = objects
-                .save(log.with(log.cleaned().after(endOffset, filter.firstTombstone(), plan.expiredBelow)));
+                .save(log.with(log.cleaned().after(endOffset, firstTombstone, plan.expiredBelow)));
         isDone = true;
         return done;
     }
@@ -133,7 +141,7 @@ final class RemoteCompaction implements AutoCloseable {
 
     /** Returns the rewrite that begins with the first of these segments. */
     private RemoteRewrite rewriteOf(List<RemoteSegment> left) throws IOException {
-        if (rewrite != null && rewrite.sources().getFirst().equals(left.getFirst()))
+        if (rewrite != null && rewrite.sources.getFirst().equals(left.getFirst()))
             return rewrite;
         endRewrite();
         List<RemoteSegment> sources = new ArrayList<>();
@@ -144,27 +152,59 @@ final class RemoteCompaction implements AutoCloseable {
                 break;
             sources.add(each);
         }
-        rewrite = new RemoteRewrite(store, objects.folder(), sources, files);
+        rewrite = new RemoteRewrite(sources);
         return rewrite;
     }
 
-    private RemoteLog rewrite(RemoteLog log, RemoteRewrite current, RemoteRecordFilter records, int unique)
+    private RemoteLog rewrite(RemoteLog log, RemoteRewrite current, BatchFilter records, int unique)
             throws IOException {
         if (!current.isComplete()) {
             processedBytes += current.step(records, log);
-            hasRemoved |= records.takeHasRemoved();
             return log;
         }
         RemoteLog after = log;
-        if (hasRemoved || current.sources().size() > 1) {
+        if (hasRemoved || current.sources.size() > 1) {
             RemoteSegment compacted = objects.upload(current.result(), unique);
             after = objects.save(log.replacedBy(compacted));
             processedBytes += compacted.size();
             removedBytes += current.bytesBefore() - compacted.size();
         }
-        rewrittenUpTo = current.sources().getLast().endOffset();
+        rewrittenUpTo = current.sources.getLast().endOffset();
         endRewrite();
         return after;
+    }
+
+    /**
+     * Returns what is left of the next chunk of a segment. Unlike a disk, the store needs no markers and no batches
+     * without records: all transactions there have ended, and the producers' states are in snapshots.
+     *
+     * @param keptOffset the last offset in the store, whose record stays: a reader may have to reach it
+     */
+    private ByteBuffer retained(BatchFilter records, DownloadedBatches chunk, SegmentDownload of,
+            long keptOffset) {
+        ByteBufferOutputStream left = new ByteBufferOutputStream(chunk.bytes().limit());
+        for (BatchCursor batches = of.cursor(chunk); batches.next();) {
+            if (batches.isAborted())
+                hasRemoved = true;
+            else
+                left.write(retained(records, batches.batch(), keptOffset));
+        }
+        return left.buffer().flip();
+    }
+
+    private ByteBuffer retained(BatchFilter records, RecordBatch batch, long keptOffset) {
+        return records.filter(batch, false, (offset, isNewest, hasValue) -> {
+            boolean isRetained = offset == keptOffset
+                    || (!batch.isControl() && isNewest && (hasValue || retainsTombstone(offset)));
+            hasRemoved |= !isRetained;
+            return isRetained;
+        });
+    }
+
+    private boolean retainsTombstone(long offset) {
+        if (offset >= plan.expiredBelow && firstTombstone == CleanedPart.NO_TOMBSTONE)
+            firstTombstone = offset;
+        return offset >= plan.expiredBelow;
     }
 
     private void endRewrite() {
@@ -181,5 +221,79 @@ final class RemoteCompaction implements AutoCloseable {
         if (newest != null)
             newest.close();
         newest = null;
+    }
+
+    /** Filters adjacent remote segments into a local file, chunk by chunk, which then replaces them. */
+    private final class RemoteRewrite {
+        /** The free space in bytes that is left on the local disk in any case. */
+        private static final long SPARE_BYTES = 64L << 20;
+        private final List<RemoteSegment> sources;
+        private final SharedFile file;
+        private final SegmentIndex.Builder index = new SegmentIndex.Builder();
+        private @Nullable SegmentDownload download;
+        private int sourcesRead;
+        private int size;
+
+        RemoteRewrite(List<RemoteSegment> sources) throws IOException {
+            this.sources = sources;
+            long free = files.usableBytes();
+            if (free < 2 * bytesBefore() + SPARE_BYTES)
+                throw new LogCleaningAbortedException("only " + free + " bytes are free on the local disk");
+            this.file = new SharedFile(files.create());
+        }
+
+        long bytesBefore() {
+            return sources.stream().mapToLong(RemoteSegment::size).sum();
+        }
+
+        boolean isComplete() {
+            return sourcesRead == sources.size();
+        }
+
+        /**
+         * Filters the next chunk, and returns its size.
+         *
+         * @param log what is in the store
+         */
+        int step(BatchFilter records, RemoteLog log) throws IOException {
+            SegmentDownload source = download != null ? download
+                    : new SegmentDownload(store, objects.folder(), sources.get(sourcesRead), log.startOffset());
+            download = source;
+            DownloadedBatches chunk = source.nextWithinHeap();
+            append(retained(records, chunk, source, log.endOffset() - 1));
+            if (source.isAtEnd()) {
+                download = null;
+                sourcesRead++;
+            }
+            return chunk.bytes().limit();
+        }
+
+        private void append(ByteBuffer batches) throws LogCleaningAbortedException {
+            if ((long) size + batches.remaining() > Integer.MAX_VALUE)
+                throw new LogCleaningAbortedException("a segment would have more than 2^31 - 1 bytes");
+            new DownloadedBatches(batches).forEach(index::add);
+            size += batches.remaining();
+            try {
+                file.file().append(batches);
+            } catch (IOException e) {
+                throw new LogCleaningAbortedException("the local disk fails: " + e.getMessage());
+            }
+        }
+
+        /** Returns the segment that replaces the sources, once all are filtered. */
+        SegmentCopy result() throws IOException {
+            SegmentIndex built = index.build(List.of());
+            RemoteSegment last = sources.getLast();
+            return new SegmentCopy(sources.getFirst().baseOffset(), last.endOffset(),
+                    Contents.of(file.file(), 0, size), built,
+                    built.maxTimestampMs(last.maxTimestampMs()),
+                    sources.stream().mapToLong(RemoteSegment::arrivalMs).max().orElseThrow(),
+                    RemoteLog.leaderEpochsOf(sources),
+                    RestartPoint.producersAfter(store, objects.folder(), last));
+        }
+
+        void close() {
+            file.release();
+        }
     }
 }

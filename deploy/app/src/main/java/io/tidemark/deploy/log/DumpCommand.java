@@ -7,7 +7,6 @@ import io.tidemark.common.system.OsDisk;
 import io.tidemark.deploy.output.FileCommand;
 import io.tidemark.deploy.output.InspectedPath;
 import io.tidemark.replication.directory.LogDirectoryView;
-import io.tidemark.replication.inspect.DumpSink;
 import io.tidemark.replication.inspect.LogDump;
 import io.tidemark.replication.inspect.LogFileKind;
 import io.tidemark.replication.inspect.LogTree;
@@ -60,7 +59,7 @@ final class DumpCommand extends FileCommand {
         return limit.isDamaged() ? EXIT_NOT_ALL : 0;
     }
 
-    private <S extends DumpSink & EventSink> void dump(InspectedPath inspectedPath, S sink, DumpLimit limit)
+    private void dump(InspectedPath inspectedPath, EventSink sink, DumpLimit limit)
             throws CommandException, IOException {
         if (inspectedPath.isDirectory()) {
             LogTree tree = inspectedPath.tree();

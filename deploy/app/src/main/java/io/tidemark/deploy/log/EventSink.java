@@ -3,9 +3,10 @@ package io.tidemark.deploy.log;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.controller.inspect.MetadataEntrySink.EntryPosition;
 import io.tidemark.controller.inspect.MetadataLogReplay.ReplayResult;
+import io.tidemark.replication.inspect.DumpSink;
 
-/** Receives the entries of the quorum's log, in order. */
-interface EventSink {
+/** Receives the entries of the quorum's log, in order, beside the content of any other log. */
+interface EventSink extends DumpSink {
     /**
      * An event.
      *

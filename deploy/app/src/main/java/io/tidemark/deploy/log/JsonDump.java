@@ -1,20 +1,27 @@
 package io.tidemark.deploy.log;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.tidemark.common.admin.records.RecordJson.HeaderJson;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.JsonLines.Inline;
 import io.tidemark.common.admin.text.JsonLines.OmitNull;
+import io.tidemark.common.config.key.Secret;
 import io.tidemark.common.metadata.image.MirrorsImage;
+import io.tidemark.common.metadata.record.ConfigEntry;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.RecordCodec;
+import io.tidemark.common.metadata.record.UuidValue;
+import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.controller.inspect.MetadataEntrySink.EntryPosition;
 import io.tidemark.controller.inspect.MetadataLogReplay.ReplayResult;
+import io.tidemark.deploy.output.ConfigRedactor;
 import io.tidemark.deploy.output.FindingJson;
 import io.tidemark.deploy.output.InspectedText;
-import io.tidemark.replication.inspect.DumpSink;
 import io.tidemark.replication.inspect.Finding;
 import io.tidemark.replication.inspect.LogRecord;
 import io.tidemark.replication.producer.AbortedTransaction;
@@ -22,14 +29,20 @@ import io.tidemark.replication.producer.ProducerState;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /** Dumps as JSON, one object a line; the field {@code type} names its type. */
-final class JsonDump implements DumpSink, EventSink {
+record JsonDump(JsonLines json, DumpLimit limit) implements EventSink {
+    /** A field with UUIDs as pairs of longs. */
+    private static final String DIRECTORIES = "directories";
+
     private record Line(String type, String partition, @OmitNull @Nullable String file,
             @Inline Record fields) {}
 
@@ -37,14 +50,6 @@ final class JsonDump implements DumpSink, EventSink {
         Time(long timestampMs) {
             this(timestampMs, InspectedText.isoIfPresent(timestampMs));
         }
-    }
-
-    private final JsonLines json;
-    private final DumpLimit limit;
-
-    JsonDump(JsonLines json, DumpLimit limit) {
-        this.json = json;
-        this.limit = limit;
     }
 
     @Override
@@ -100,7 +105,47 @@ final class JsonDump implements DumpSink, EventSink {
                 new Event(batch.getEpoch(), batch.getSequence(), index, RecordCodec.kindNumber(record),
                         event.map(each -> each.getDescriptorForType().getName()), fate,
                         replayResult instanceof ReplayResult.Contradicts(String why) ? why : null, words,
-                        event.map(MessageJson::fields)));
+                        event.map(JsonDump::fields)));
+    }
+
+    /**
+     * Converts an event for JSON: its fields by their names in camel case, UUIDs in Kafka's notation. Unset fields and
+     * empty lists are omitted; secrets and the contents of credentials are hidden; fields that this version does not
+     * know are listed by their numbers.
+     */
+    private static Map<String, Object> fields(Message message) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+            boolean isSet = field.isRepeated() ? message.getRepeatedFieldCount(field) > 0
+                    : !field.hasPresence() || message.hasField(field);
+            if (isSet)
+                fields.put(field.getJsonName(), value(field, message.getField(field), message));
+        }
+        if (!message.getUnknownFields().asMap().isEmpty())
+            fields.put("unknownFields", message.getUnknownFields().asMap().keySet());
+        return fields;
+    }
+
+    private static Object value(FieldDescriptor field, Object value, Message holder) {
+        return switch (value) {
+            case List<?> halves when field.getJsonName().equals(DIRECTORIES) -> uuids(halves);
+            case List<?> values -> values.stream().map(each -> value(field, each, holder)).toList();
+            case UuidValue id -> UuidValues.toUuid(id).toString();
+            case Message message -> fields(message);
+            case String text when holder instanceof ConfigEntry entry && entry.hasValue()
+                    && field.getNumber() == ConfigEntry.VALUE_FIELD_NUMBER ->
+                ConfigRedactor.redact(entry.getKey(), text);
+            case EnumValueDescriptor constant -> constant.getName();
+            case ByteString _ -> Secret.HIDDEN;
+            default -> value;
+        };
+    }
+
+    private static List<String> uuids(List<?> halves) {
+        List<String> ids = new ArrayList<>(halves.size() / 2);
+        for (int i = 0; i + 1 < halves.size(); i += 2)
+            ids.add(new Uuid((Long) halves.get(i), (Long) halves.get(i + 1)).toString());
+        return ids;
     }
 
     @Override

@@ -16,7 +16,6 @@ import io.tidemark.controller.storage.SegmentLogStorage;
 import io.tidemark.deploy.output.ConfigRedactor;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.PartitionDirectoryView;
-import io.tidemark.replication.inspect.DumpSink;
 import io.tidemark.replication.inspect.Finding;
 import io.tidemark.replication.inspect.PartitionFiles;
 import java.io.IOException;
@@ -33,8 +32,7 @@ final class MetadataDump implements MetadataEntrySink {
     private final Disk disk;
     private final long from;
     private final DumpLimit limit;
-    private final EventSink events;
-    private final DumpSink findings;
+    private final EventSink sink;
     private MetadataLogReplay metadataLogReplay = new MetadataLogReplay(null);
     private EventFormatter formatter = new EventFormatter(ConfigRedactor::redact, metadataLogReplay);
     private @Nullable ClusterImage snapshot;
@@ -47,12 +45,11 @@ final class MetadataDump implements MetadataEntrySink {
      * @param from the first offset that is shown
      * @param sink receives events, and findings as for any other log
      */
-    <S extends EventSink & DumpSink> MetadataDump(Disk disk, long from, DumpLimit limit, S sink) {
+    MetadataDump(Disk disk, long from, DumpLimit limit, EventSink sink) {
         this.disk = disk;
         this.from = from;
         this.limit = limit;
-        this.events = sink;
-        this.findings = sink;
+        this.sink = sink;
     }
 
     /** Whether a directory has a log of Tidemark's controllers, and not one of Kafka's. */
@@ -76,7 +73,7 @@ final class MetadataDump implements MetadataEntrySink {
         long first = startsAtSnapshot ? Objects.requireNonNull(known).endOffset() : start == null ? 0 : start;
         new MetadataLogReader(disk, first, this).run(log);
         if (wantsMore() && !lastFile.toString().isEmpty())
-            findings.note(
+            sink.note(
                     new Finding(lastFile, Finding.NOWHERE, Finding.NOWHERE, "the last entries may not be "
                             + "committed, and could still be replaced: up to where they are is not on disk"));
     }
@@ -95,10 +92,10 @@ final class MetadataDump implements MetadataEntrySink {
             try {
                 snapshot = metadata.read(newest.get());
             } catch (MalformedImageFile e) {
-                findings.note(
+                sink.note(
                         new Finding(file, Finding.NOWHERE, Finding.NOWHERE, String.valueOf(e.getMessage())));
             } catch (IOException e) {
-                findings.note(new Finding(file, Finding.NOWHERE, Finding.NOWHERE, IoReason.of(e)));
+                sink.note(new Finding(file, Finding.NOWHERE, Finding.NOWHERE, IoReason.of(e)));
             }
         }
         metadataLogReplay = new MetadataLogReplay(snapshot);
@@ -131,7 +128,7 @@ final class MetadataDump implements MetadataEntrySink {
     }
 
     private void raftEntry(EntryPosition entryPosition, String kind, String text) {
-        events.raftEntry(entryPosition, kind, text);
+        sink.raftEntry(entryPosition, kind, text);
         limit.eventShown();
     }
 
@@ -141,7 +138,7 @@ final class MetadataDump implements MetadataEntrySink {
             limit.damageFound();
         ClusterImage state = before;
         for (int i = 0; i < batch.getRecordsCount() && limit.wantsMore(); i++) {
-            events.event(entryPosition, batch, i, replayResult,
+            sink.event(entryPosition, batch, i, replayResult,
                     formatter.format(batch.getRecordsList(), i, state));
             limit.eventShown();
             if (state != null && replayResult instanceof ReplayResult.Replayed)
@@ -156,7 +153,7 @@ final class MetadataDump implements MetadataEntrySink {
         ClusterImage known = snapshot;
         String until = known == null || known.endOffset() <= entryPosition.offset() ? ""
                 : " up to offset " + (known.endOffset() - 1);
-        findings.note(new Finding(entryPosition.file(), Finding.NOWHERE, entryPosition.offset(),
+        sink.note(new Finding(entryPosition.file(), Finding.NOWHERE, entryPosition.offset(),
                 "what was before this is not "
                         + "known, so" + until
                         + " what things were is shown as ?, and batches that are ignored are not "
@@ -165,12 +162,12 @@ final class MetadataDump implements MetadataEntrySink {
 
     @Override
     public void damage(Finding finding) {
-        findings.damage(finding);
+        sink.damage(finding);
     }
 
     @Override
     public void note(Finding finding) {
-        findings.note(finding);
+        sink.note(finding);
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.controller.inspect.MetadataEntrySink.EntryPosition;
 import io.tidemark.controller.inspect.MetadataLogReplay.ReplayResult;
 import io.tidemark.deploy.output.InspectedText;
-import io.tidemark.replication.inspect.DumpSink;
 import io.tidemark.replication.inspect.Finding;
 import io.tidemark.replication.inspect.LogRecord;
 import io.tidemark.replication.producer.AbortedTransaction;
@@ -16,7 +15,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 
 /** Dumps as text: a line for each item, with records indented below their batches. */
-final class TextDump implements DumpSink, EventSink {
+final class TextDump implements EventSink {
     private final PrintWriter out;
     private final DumpLimit limit;
     private Path shownFile = Path.of("");

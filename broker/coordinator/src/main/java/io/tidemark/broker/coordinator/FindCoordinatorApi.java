@@ -4,8 +4,8 @@ import io.tidemark.broker.api.AccessDecision;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
-import io.tidemark.broker.api.BrokerRetention;
 import io.tidemark.broker.api.ClientAccess;
+import io.tidemark.broker.api.LibrdkafkaMetadataWorkaround;
 import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.net.Responder;
@@ -69,7 +69,7 @@ public final class FindCoordinatorApi
     public void handle(ApiRequest<FindCoordinatorRequestData> request,
             Responder<FindCoordinatorResponseData> responder) {
         if (request.body().keyType() == CoordinatorType.TRANSACTION.id())
-            BrokerRetention.markTransactional(request.connection());
+            LibrdkafkaMetadataWorkaround.markTransactional(request.connection());
         ClusterView view = new ClusterView(images.get(), request.connection().listenerName());
         List<Coordinator> found = keys(request).stream().map(key -> find(key, view, request)).toList();
         FindCoordinatorResponseData response = new FindCoordinatorResponseData();

@@ -11,43 +11,44 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks when the controllers last received a request of this broker for certain: the time at which it sent the last
- * request that they have answered. That gives the broker's lease. During a long silence it also tracks the followers that
- * still fetch, which tell an outage of the controllers from this broker's isolation. Safe on any thread.
+ * A broker that is cut off or was paused cannot see that it has been replaced. All it knows is when it sent the last
+ * heartbeat that a controller has answered, and this class derives the {@link ContactState} from that. During a silence it
+ * also tracks the followers' fetches, which tell an outage of the controllers from this broker's isolation. Safe on any
+ * thread.
  */
 public final class ControllerContact {
-    /**
-     * The time, in milliseconds, that the cluster may need to elect new leaders after a broker's session has expired.
-     * A client that is sent away earlier would find no other leader yet and return.
-     */
-    static final int TAKE_OVER_MS = 150;
     /** How long a broker tries to find out whether it still leads before it answers from what it has. */
     static final int FIND_OUT_MS = 1_000;
+
+    /** What another broker's fetches say about this one while the controllers are silent. */
+    enum FollowerSign {
+        /** The session has expired, and the next fetch is late by half a session. */
+        LOST,
+        /** It may still fetch only because it has not learned of a successor yet. */
+        OPEN,
+        /** It has fetched when it would have known of a successor, and its next fetch is not late. */
+        FOLLOWING
+    }
 
     /** The last heartbeat that was answered, and when it was sent. */
     private record Confirmation(long sentNanos, LeaseTerms terms) {}
 
+    /** @param dueNanos when the follower sends its next fetch at the latest */
+    private record FetchInSilence(long dueNanos, ContactState state) {}
+
     private final Clock clock;
-    private final long configuredSessionMs;
     private final Allowance allowance;
-    /** For each registered broker that has fetched during a long silence, when its next fetch is overdue. */
-    private final Map<Integer, Long> fetchOverdueNanos = new ConcurrentHashMap<>();
-    /** For each registered broker that has fetched since half of the session was over, when it last did. */
-    private final Map<Integer, Long> lastFetchNanos = new ConcurrentHashMap<>();
+    /** The latest fetch of each registered broker, if that arrived more than half a session after the confirmation. */
+    private final Map<Integer, FetchInSilence> fetches = new ConcurrentHashMap<>();
     /** The partitions led here whose clients were sent away since the last response. */
     private final Set<TopicIdPartition> redirected = ConcurrentHashMap.newKeySet();
+    /** Null before the first response. The broker then counts as {@link ContactState#LEASED}. */
     private volatile @Nullable Confirmation last;
     private volatile long expiryNoticedNanos = Long.MIN_VALUE;
 
-    /**
-     * Begins without a response.
-     *
-     * @param sessionMs this node's {@code broker.session.timeout.ms}, which counts if the controllers do not tell theirs
-     */
-    public ControllerContact(Clock clock, long sessionMs, Allowance allowance) {
+    public ControllerContact(Clock clock, Allowance allowance) {
         this.clock = clock;
         this.allowance = allowance;
-        configuredSessionMs = sessionMs;
     }
 
     /** Records the response to a heartbeat that was sent at a time of the monotonic clock. */
@@ -57,9 +58,8 @@ public final class ControllerContact {
         // A slow response counts only if its heartbeat was late too, which the controller has noticed as well.
         if (before != null)
             allowance.onHeartbeat(Math.min(msSince(sentNanos), msSince(before.sentNanos) - msSince(sentNanos))
-                    - LeaseTerms.longestIntervalMs((int) sessionMs()));
-        fetchOverdueNanos.clear();
-        lastFetchNanos.clear();
+                    - LeaseTerms.longestIntervalMs(terms.sessionMs()));
+        fetches.clear();
         redirected.clear();
     }
 
@@ -72,77 +72,37 @@ public final class ControllerContact {
         return known == null ? LeaseTerms.NONE : known.terms;
     }
 
-    private long sessionMs() {
-        int toldMs = terms().sessionMs();
-        return toldMs == LeaseTerms.UNKNOWN ? configuredSessionMs : toldMs;
-    }
-
     int allowanceMs() {
         return allowance.ms();
     }
 
-    // ---- the lease
+    // ---- the controllers
+
+    ContactState state() {
+        Confirmation known = last;
+        if (known == null)
+            return ContactState.LEASED;
+        long silentMs = msSince(known.sentNanos);
+        // Requests ask for the state, and the allowance is too costly to compute for each.
+        return ContactState.after(silentMs, known.terms, known.terms.covers(silentMs) ? 0 : allowance.ms());
+    }
 
     /**
-     * Returns whether no controller can have replaced a leader of this broker without its image showing that. A newly
-     * elected controller gives every broker at least half a session.
+     * Returns whether no controller can have replaced a leader of this broker without its image showing that.
      *
      * @param metadataOffset the end offset of that image
      * @param delayMs the leader's {@code leader.failover.delay.ms}
      */
     boolean holdsLease(long metadataOffset, int delayMs) {
         Confirmation known = last;
-        return known == null || (msSince(known.sentNanos) + known.terms.doubtMs() <= leaseMs() + delayMs
+        return known == null || (known.terms.covers(msSince(known.sentNanos) - delayMs)
                 && metadataOffset >= known.terms.metadataOffset());
     }
 
-    long leaseMs() {
-        return sessionMs() / 2;
-    }
-
-    /** Returns whether half of the time is over after which any controller may fence this broker. */
-    boolean mayLackElections() {
-        return !holdsLease(Long.MAX_VALUE, 0);
-    }
-
-    /** As {@link #mayLackElections}, but false as long as the allowance explains the delay. */
-    boolean mayBeCutOff() {
-        return !holdsLease(Long.MAX_VALUE, allowanceMs());
-    }
-
-    /** Returns after how long a silence the controllers have elected other leaders. */
-    long replacedAfterMs() {
-        return sessionMs() + TAKE_OVER_MS + allowanceMs();
-    }
-
-    /** Returns whether the controllers may have fenced this broker and elected other leaders by now. */
-    public boolean isSessionExpired() {
-        long silentMs = silentMs();
-        return silentMs > sessionMs() && silentMs > replacedAfterMs();
-    }
-
-    /**
-     * Returns whether the session has expired, and a response may be just about to arrive. That time counts from the first
-     * call, since a broker that was paused has only now begun to ask.
-     */
-    boolean isFindingOut() {
+    /** Returns when the last answered heartbeat was sent, by the monotonic clock; without one, the end of time. */
+    long confirmedMs() {
         Confirmation known = last;
-        if (known == null || !isSessionExpired())
-            return false;
-        if (expiryNoticedNanos < known.sentNanos)
-            expiryNoticedNanos = clock.monotonicNanos();
-        return msSince(expiryNoticedNanos) < FIND_OUT_MS;
-    }
-
-    /**
-     * Returns whether they have answered a request that was sent at this time or later; true before their first
-     * response.
-     *
-     * @param sinceMs in milliseconds of the monotonic clock
-     */
-    boolean hasAnsweredSince(long sinceMs) {
-        Confirmation known = last;
-        return known == null || TimeUnit.NANOSECONDS.toMillis(known.sentNanos) >= sinceMs;
+        return known == null ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.toMillis(known.sentNanos);
     }
 
     /** Returns for how many milliseconds the controllers have not answered; -1 before their first response. */
@@ -154,47 +114,51 @@ public final class ControllerContact {
     /** As {@link #silentMs}, but 0 as long as the session and the allowance cover the silence. */
     long unexplainedSilenceMs() {
         long silentMs = silentMs();
-        return silentMs > sessionMs() + allowanceMs() ? silentMs : Math.min(silentMs, 0);
+        return silentMs > (long) terms().sessionMs() + allowanceMs() ? silentMs : Math.min(silentMs, 0);
+    }
+
+    /**
+     * A broker that was paused beyond its session has only now begun to ask the controllers, and their response may be
+     * about to arrive. So the time to find out begins with the first call of this method after each expiry.
+     */
+    void beginToFindOut() {
+        Confirmation known = last;
+        if (known != null && expiryNoticedNanos < known.sentNanos && state().isAtLeast(ContactState.EXPIRED))
+            expiryNoticedNanos = clock.monotonicNanos();
+    }
+
+    /** Returns whether the session has expired, and the time that {@link #beginToFindOut} has begun is not over. */
+    boolean isFindingOut() {
+        return expiryNoticedNanos != Long.MIN_VALUE && msSince(expiryNoticedNanos) < FIND_OUT_MS
+                && state().isAtLeast(ContactState.EXPIRED);
     }
 
     // ---- the followers during a silence
 
     /** Records the fetch of a follower, which sends the next one once this has waited for {@code maxWaitMs}. */
     void onFollowerFetch(int brokerId, int maxWaitMs) {
-        if (silentMs() <= sessionMs() / 2)
+        if (silentMs() <= terms().leaseMs())
             return;
-        lastFetchNanos.put(brokerId, clock.monotonicNanos());
-        if (isLongSilent())
-            fetchOverdueNanos.merge(brokerId,
-                    clock.monotonicNanos()
-                            + TimeUnit.MILLISECONDS.toNanos(maxWaitMs + sessionMs() + TAKE_OVER_MS),
-                    Math::max);
+        long dueNanos = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(maxWaitMs);
+        fetches.merge(brokerId, new FetchInSilence(dueNanos, state()),
+                (earlier, later) -> new FetchInSilence(Math.max(earlier.dueNanos, dueNanos), later.state));
     }
 
-    /** Returns whether a broker has kept fetching from this one during a {@linkplain #isLongSilent long silence}. */
-    boolean isStillFollowedBy(int brokerId) {
-        Long overdueNanos = fetchOverdueNanos.get(brokerId);
-        return overdueNanos != null && clock.monotonicNanos() < overdueNanos;
-    }
-
-    /**
-     * Returns whether the session has expired, and a follower's next fetch is late by half a session.
-     *
-     * @param fetchWaitMs how long the fetch of an idle follower waits
-     */
-    boolean hasLostFollower(int brokerId, int fetchWaitMs) {
-        Long fetchedNanos = lastFetchNanos.get(brokerId);
-        long absentMs = fetchedNanos == null ? silentMs() - sessionMs() / 2 : msSince(fetchedNanos);
-        return absentMs > fetchWaitMs + sessionMs() / 2 && isSessionExpired();
+    /** @param fetchWaitMs how long the fetch of an idle follower waits; it counts for one that has sent none in the silence */
+    FollowerSign signOf(int brokerId, int fetchWaitMs) {
+        if (!state().isAtLeast(ContactState.EXPIRED))
+            return FollowerSign.OPEN;
+        FetchInSilence fetch = fetches.get(brokerId);
+        long halfSessionMs = terms().leaseMs();
+        long lateMs = fetch == null ? silentMs() - halfSessionMs - fetchWaitMs : msSince(fetch.dueNanos);
+        if (lateMs > halfSessionMs)
+            return FollowerSign.LOST;
+        return fetch != null && fetch.state == ContactState.LONG_SILENT ? FollowerSign.FOLLOWING
+                : FollowerSign.OPEN;
     }
 
     /** Returns the modifiable set of partitions whose clients were sent away; each response empties it. */
     Set<TopicIdPartition> redirected() {
         return redirected;
-    }
-
-    /** Returns whether the session expired so long ago that the followers would have learned of a fencing. */
-    boolean isLongSilent() {
-        return silentMs() > 2 * (sessionMs() + TAKE_OVER_MS);
     }
 }

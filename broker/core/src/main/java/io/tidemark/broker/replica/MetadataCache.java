@@ -1,5 +1,6 @@
 package io.tidemark.broker.replica;
 
+import io.tidemark.broker.replica.ControllerContact.FollowerSign;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.BrokerImage;
@@ -7,7 +8,6 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.controller.call.FailoverDelays;
-import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.request.ConsumerLocation;
 import java.util.Set;
@@ -66,9 +66,13 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
         return self == null ? -1 : self.epoch();
     }
 
+    private boolean hasReached(ContactState state) {
+        return contact != null && contact.state().isAtLeast(state);
+    }
+
     @Override
     public boolean isSessionExpired() {
-        return contact != null && contact.isSessionExpired();
+        return hasReached(ContactState.EXPIRED);
     }
 
     @Override
@@ -89,25 +93,29 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
 
     @Override
     public long leaseMs() {
-        return contact == null ? Integer.MAX_VALUE : contact.leaseMs();
+        return contact == null ? Integer.MAX_VALUE : contact.terms().leaseMs();
     }
 
     @Override
     public long replacedAfterMs(TopicIdPartition partition) {
         return contact == null ? Integer.MAX_VALUE
-                : contact.replacedAfterMs() + failoverDelayMs(partition.topic());
+                : ContactState.replacedAfterMs(contact.terms(), contact.allowanceMs())
+                        + failoverDelayMs(partition.topic());
     }
 
-    /** A controller that tells no terms knows no delays either. */
     private int failoverDelayMs(String topic) {
-        LeaseTerms terms = contact == null ? LeaseTerms.NONE : contact.terms();
-        return terms.sessionMs() == LeaseTerms.UNKNOWN ? 0
-                : new FailoverDelays(image, terms.failoverDelayMs()).ofTopic(topic);
+        return failoverDelays().ofTopic(topic);
     }
 
     /** Returns the delays as the active controller applies them, as far as it has told this broker. */
     public FailoverDelays failoverDelays() {
         return new FailoverDelays(image, contact == null ? 0 : contact.terms().failoverDelayMs());
+    }
+
+    /** Called for a request that waits while {@link #isFindingOut}. The first one after an expiry begins that time. */
+    public void beginToFindOut() {
+        if (contact != null)
+            contact.beginToFindOut();
     }
 
     /** Returns whether this image may have lost its leaders, and the controllers may be just about to say so. */
@@ -117,12 +125,12 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
 
     @Override
     public boolean mayLackElections() {
-        return contact != null && contact.mayLackElections();
+        return hasReached(ContactState.EXPLAINED);
     }
 
     /** As {@link #mayLackElections}, unless the controllers are only distant. */
     public boolean mayBeCutOff() {
-        return contact != null && contact.mayBeCutOff();
+        return hasReached(ContactState.IN_DOUBT);
     }
 
     /** Records that a follower's fetch has arrived, which may wait for {@code maxWaitMs}. */
@@ -133,8 +141,12 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
 
     @Override
     public boolean isFollowedBy(int brokerId) {
-        return contact == null
-                || !contact.hasLostFollower(brokerId, node.get(ReplicationKeys.REPLICA_FETCH_WAIT_MAX_MS));
+        return signOf(brokerId) != FollowerSign.LOST;
+    }
+
+    private FollowerSign signOf(int brokerId) {
+        return contact == null ? FollowerSign.OPEN
+                : contact.signOf(brokerId, node.get(ReplicationKeys.REPLICA_FETCH_WAIT_MAX_MS));
     }
 
     /**
@@ -142,11 +154,11 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
      * would not fetch from a fenced broker, so if all candidates still do, it is the controllers that are down.
      */
     public boolean mayHaveSuccessor(PartitionImage partition) {
-        if (contact == null || !contact.isSessionExpired())
+        if (!isSessionExpired())
             return false;
-        return !contact.isLongSilent()
+        return !hasReached(ContactState.LONG_SILENT)
                 || !IntStream.concat(partition.isr().stream(), partition.eligibleLeaderReplicas().stream())
-                        .filter(each -> each != node.nodeId()).allMatch(contact::isStillFollowedBy)
+                        .allMatch(id -> id == node.nodeId() || signOf(id) == FollowerSign.FOLLOWING)
                 // Without any follower, nothing shows that this broker is not isolated.
                 || (partition.isr().size() < 2 && partition.replicas().size() > 1);
     }
@@ -156,8 +168,7 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
      * of any partition count, since a fetch session does not repeat an idle one.
      */
     public boolean isIsolatedLeader(@Nullable PartitionImage partition) {
-        if (contact == null || partition == null || partition.leader() != node.nodeId()
-                || !contact.isSessionExpired())
+        if (partition == null || partition.leader() != node.nodeId() || !isSessionExpired())
             return false;
         return partition.isr().stream().anyMatch(each -> each != node.nodeId() && !isFollowedBy(each));
     }
@@ -168,7 +179,7 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
 
     @Override
     public boolean redirectIfIsolated(TopicIdPartition partition) {
-        if (contact == null || !contact.isSessionExpired() || !isIsolatedLeaderOf(partition)
+        if (contact == null || !isSessionExpired() || !isIsolatedLeaderOf(partition)
                 || contact.silentMs() <= replacedAfterMs(partition))
             return false;
         contact.redirected().add(partition);
@@ -215,7 +226,7 @@ public final class MetadataCache implements Supplier<ClusterImage>, ClusterMetad
 
     @Override
     public boolean haveControllersAnsweredSince(long sinceMs) {
-        return contact == null || contact.hasAnsweredSince(sinceMs);
+        return contact == null || contact.confirmedMs() >= sinceMs;
     }
 
     @Override

@@ -152,7 +152,7 @@ public final class TestBroker implements AutoCloseable {
     /** The other brokers, which are unreachable by default. */
     public volatile Peers peers = (_, _, _, _, callback) -> callback.accept(null);
     public final OpenRequests requests = new OpenRequests();
-    private final ControllerContact contact = new ControllerContact(SystemClock.INSTANCE, 1_500,
+    private final ControllerContact contact = new ControllerContact(SystemClock.INSTANCE,
             new Allowance(SystemClock.INSTANCE, () -> 0));
     private final FailingFaultHandler faults = new FailingFaultHandler();
     private final ShardGroup shards;
@@ -333,13 +333,13 @@ public final class TestBroker implements AutoCloseable {
     /** Makes the last response of the controllers a minute old. */
     public void expireSession() {
         contact.onResponse(SystemClock.INSTANCE.monotonicNanos() - TimeUnit.MINUTES.toNanos(1),
-                LeaseTerms.NONE);
+                new LeaseTerms(0, 1_500, 0, 0));
     }
 
     /** Lets a controller respond that may have been replaced a minute ago. */
     public void reachDeposedController() {
         contact.onResponse(SystemClock.INSTANCE.monotonicNanos(),
-                new LeaseTerms((int) TimeUnit.MINUTES.toMillis(1), LeaseTerms.UNKNOWN, 0, 0));
+                new LeaseTerms((int) TimeUnit.MINUTES.toMillis(1), 1_500, 0, 0));
     }
 
     /** Sets a quota for each client id. */

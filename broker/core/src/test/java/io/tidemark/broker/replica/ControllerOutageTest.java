@@ -23,13 +23,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Broker 1 leads a partition, and gets no further response from the controllers. */
 class ControllerOutageTest {
     private static final int SESSION_MS = 1_500;
-    private static final int EXPIRED_MS = SESSION_MS + ControllerContact.TAKE_OVER_MS + 1;
+    private static final LeaseTerms TERMS = new LeaseTerms(0, SESSION_MS, 0, 0);
+    private static final int EXPIRED_MS = SESSION_MS + ContactState.TAKE_OVER_MS + 1;
     private static final int FETCH_WAIT_MS = 3_000;
     private static final Uuid TOPIC = new Uuid(1, 1);
     private static final TopicIdPartition PARTITION = new TopicIdPartition(TOPIC, 0, "t");
 
     private final SimulatedScheduler scheduler = new SimulatedScheduler(1);
-    private final ControllerContact contact = new ControllerContact(scheduler.clock(), SESSION_MS,
+    private final ControllerContact contact = new ControllerContact(scheduler.clock(),
             new Allowance(scheduler.clock(), () -> 0));
     private final MetadataCache images = new MetadataCache(NodeConfigs.of("process.roles=broker", "node.id=1",
             "listeners=PLAINTEXT://broker:9092", "controller.quorum.voters=9@controller:9093",
@@ -40,7 +41,7 @@ class ControllerOutageTest {
                 Events.registered(2, 20), Events.unfenced(2, 20), Events.registered(3, 30),
                 Events.unfenced(3, 30),
                 Events.topic(TOPIC, "t"), Events.created(partition)), 8).after());
-        contact.onResponse(scheduler.clock().monotonicNanos(), LeaseTerms.NONE);
+        contact.onResponse(scheduler.clock().monotonicNanos(), TERMS);
     }
 
     private boolean mayHaveSuccessorAfter(int ms, int... fetching) {
@@ -71,7 +72,7 @@ class ControllerOutageTest {
     void fetchesDuringAnEarlierOutageProveNothing() {
         lead(Events.partition(TOPIC, 0, 1, 2, 3));
         assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS, 2, 3)).isFalse();
-        contact.onResponse(scheduler.clock().monotonicNanos(), LeaseTerms.NONE);
+        contact.onResponse(scheduler.clock().monotonicNanos(), TERMS);
         assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS)).isTrue();
     }
 
@@ -86,7 +87,7 @@ class ControllerOutageTest {
                 new LeaseTerms(0, SESSION_MS, ofController, 0));
         scheduler.runForMs(SESSION_MS / 2 + delayMs, 100);
         assertThat(images.holdsLease(PARTITION)).isTrue();
-        scheduler.runForMs(SESSION_MS / 2 + ControllerContact.TAKE_OVER_MS, 100);
+        scheduler.runForMs(SESSION_MS / 2 + ContactState.TAKE_OVER_MS, 100);
         assertThat(images.holdsLease(PARTITION)).isFalse();
         assertThat(images.redirectIfIsolated(PARTITION)).isFalse();
         scheduler.runForMs(1, 100);
@@ -101,10 +102,10 @@ class ControllerOutageTest {
     }
 
     @Test
-    void failoverDelayDoesNotCountWithAControllerThatIgnoresIt() {
+    void responseWithoutTermsGivesNoLeaseWhateverTheDelay() {
         lead(Events.partition(TOPIC, 0, 1, 2, 3));
         setDelay("7000");
-        scheduler.runForMs(SESSION_MS / 2 + 1, 100);
+        contact.onResponse(scheduler.clock().monotonicNanos(), LeaseTerms.NONE);
         assertThat(images.holdsLease(PARTITION)).isFalse();
     }
 
@@ -123,7 +124,7 @@ class ControllerOutageTest {
         assertThat(redirectsAfter(1)).isTrue();
         assertThat(redirectsAfter(0, 3)).isFalse();
         assertThat(redirectsAfter(SESSION_MS + FETCH_WAIT_MS)).isTrue();
-        contact.onResponse(scheduler.clock().monotonicNanos(), LeaseTerms.NONE);
+        contact.onResponse(scheduler.clock().monotonicNanos(), TERMS);
         assertThat(redirectsAfter(0)).isFalse();
         assertThat(contact.redirected()).isEmpty();
     }
@@ -161,6 +162,6 @@ class ControllerOutageTest {
     void unregisteredBrokersAreNotTracked() {
         lead(Events.partition(TOPIC, 0, 1, 2, 3));
         assertThat(mayHaveSuccessorAfter(2 * EXPIRED_MS, 4)).isTrue();
-        assertThat(contact.isStillFollowedBy(4)).isFalse();
+        assertThat(contact.signOf(4, FETCH_WAIT_MS)).isEqualTo(ControllerContact.FollowerSign.OPEN);
     }
 }

@@ -79,7 +79,7 @@ class ReplicaHostTest {
         host = new ReplicaHost(new ReplicaHost.Dependencies(node, List.of(process.shard("shard")),
                 new ShardPlacement(node.nodeId(), 1, _ -> 0), store,
                 process.pool("io", 1, 10, 1), scheduler.clock(), faults,
-                new MetadataCache(node, new ControllerContact(scheduler.clock(), 1_000,
+                new MetadataCache(node, new ControllerContact(scheduler.clock(),
                         new Allowance(scheduler.clock(), () -> 0))),
                 _ -> _ -> {},
                 (_, _) -> {}, _ -> RepairSource.NONE, DamageListener.NONE, (context, _) -> context));

@@ -136,8 +136,7 @@ final class BrokerNode {
         handshake = new BrokerHandshake(config.nodeId());
         voters = new VoterAddresses(config.voters(), config.bootstrapServers(),
                 config.listeners().controllerNames());
-        ControllerContact contact = new ControllerContact(environment.clock(),
-                config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS), environment.allowance());
+        ControllerContact contact = new ControllerContact(environment.clock(), environment.allowance());
         registration = new BrokerRegistrationState(this::onEpoch, contact);
         images = new MetadataCache(config, contact);
         security = new ConnectionSecurity(tls.listeners(),

@@ -134,7 +134,7 @@ public final class ClusterBroker {
                     : new RatedLogDirectory(disk, DATA, diskRate, process, world.scheduler);
             store = ratedDirectory == null ? openLogs()
                     : ratedDirectory.openLogs(id, shards, random, world.faults, OPEN_SEGMENTS);
-            contact = new ControllerContact(world.scheduler.clock(), world.controller.sessionMs(),
+            contact = new ControllerContact(world.scheduler.clock(),
                     new Allowance(world.scheduler.clock(), () -> 0));
             images = new MetadataCache(world.configOf(id), contact);
             replicas = new ReplicaHost(new ReplicaHost.Dependencies(world.configOf(id), shards,
@@ -282,7 +282,8 @@ public final class ClusterBroker {
             long askedNanos = world.scheduler.clock().monotonicNanos();
             sendToController(() -> {
                 world.controller.heartbeat(id, epoch, endOffset, report, stops, () -> reply(this::stop));
-                reply(() -> contact.onResponse(askedNanos, LeaseTerms.NONE));
+                reply(() -> contact.onResponse(askedNanos,
+                        new LeaseTerms(0, (int) world.controller.sessionMs(), 0, 0)));
             });
         }
 

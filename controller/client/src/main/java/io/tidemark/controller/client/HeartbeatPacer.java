@@ -43,8 +43,7 @@ final class HeartbeatPacer {
     private final Backoff backoff;
     private final LongConsumer scheduleNext;
     private StallSource stalls = StallReport::getDefaultInstance;
-    /** An older controller does not. It fences a stuck broker only if its heartbeats stop. */
-    private boolean controllerReadsReports;
+    /** Whether the controller compares the brokers now, and so needs frequent reports. */
     private boolean isCompared;
     /** Shorter than the configured one if the controller's session requires that. */
     private long intervalMs;
@@ -77,7 +76,7 @@ final class HeartbeatPacer {
             return;
         }
         StallReport report = stalls.report();
-        if (report == null || (report.getStuckMs() > 0 && !controllerReadsReports)) {
+        if (report == null) {
             scheduleNext.accept(MIN_GAP_MS);
             return;
         }
@@ -107,10 +106,8 @@ final class HeartbeatPacer {
         try {
             BrokerHeartbeatResponseData answer = KafkaCall.HEARTBEAT.response(response.getBody(),
                     BrokerHeartbeatResponseData.class);
-            int sessionMs = LeaseTerms.read(answer).sessionMs();
-            intervalMs = sessionMs == LeaseTerms.UNKNOWN ? configuredIntervalMs
-                    : Math.min(configuredIntervalMs, LeaseTerms.longestIntervalMs(sessionMs));
-            controllerReadsReports = StallFields.isAcknowledged(answer);
+            intervalMs = Math.min(configuredIntervalMs,
+                    LeaseTerms.longestIntervalMs(LeaseTerms.read(answer).sessionMs()));
             isCompared = StallFields.wantsProbe(answer);
             if (isCompared)
                 stalls.probeDisks();

@@ -116,18 +116,18 @@ class ControllerSessionTest {
     }
 
     @Test
-    void heartbeatsWaitForTheBrokersProgress() {
-        AtomicBoolean progresses = new AtomicBoolean(true);
-        world.shard.run(() -> world.client
-                .reportStalls(() -> StallReport.newBuilder().setStuckMs(progresses.get() ? 0 : 500).build()));
+    void heartbeatsWaitForAReportButNotForAStuckShard() {
+        AtomicBoolean hasReport = new AtomicBoolean(true);
+        world.shard.run(() -> world.client.reportStalls(
+                () -> hasReport.get() ? StallReport.newBuilder().setStuckMs(500).build() : null));
         world.lead(1);
         world.beginAndRun();
         world.runForMs(100);
-        progresses.set(false);
+        hasReport.set(false);
         lifecycle.heartbeats.clear();
         world.runForMs(2_000);
         assertThat(lifecycle.heartbeats).isEmpty();
-        progresses.set(true);
+        hasReport.set(true);
         world.untilHeartbeatAt(1, 2L * HeartbeatPacer.MIN_GAP_MS);
     }
 

@@ -113,7 +113,7 @@ final class SessionWorld extends ClientWorld implements SessionListener {
     @Override
     public void onHeartbeatConfirmed(long sentNanos, LeaseTerms terms) {
         confirmedHeartbeatNanos.add(sentNanos);
-        if (terms.doubtMs() > 0)
+        if (terms.doubtMs() > 0 && !terms.equals(LeaseTerms.NONE))
             events.add("in doubt for " + terms.doubtMs());
     }
 

@@ -18,7 +18,6 @@ import io.tidemark.controller.call.LogEndField;
 import io.tidemark.controller.call.PortProbe;
 import io.tidemark.controller.call.ReplicaCapacityField;
 import io.tidemark.controller.call.StallFields;
-import io.tidemark.controller.call.StallReport;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.ReplicaCapacities;
 import io.tidemark.controller.decision.partition.ControlledShutdownSweep;
@@ -217,7 +216,6 @@ public final class BrokerLifecycle implements ControllerActivationListener {
         ClusterImage image = controller.committed();
         BrokerImage broker = image.brokers().broker(request.brokerId());
         BrokerHeartbeatResponseData response = new BrokerHeartbeatResponseData();
-        StallReport report = StallFields.read(request);
         if (broker == null) {
             response.setErrorCode(Errors.BROKER_ID_NOT_REGISTERED.code());
         } else if (broker.epoch() != request.brokerEpoch() || registrations.isUnderWay(broker.id())) {
@@ -226,7 +224,7 @@ public final class BrokerLifecycle implements ControllerActivationListener {
             response.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
         } else {
             times.onHeartbeat(gapMs(connection, broker));
-            stalls.onHeartbeat(broker, report);
+            stalls.onHeartbeat(broker, StallFields.read(request));
             HeartbeatAction action = onContact(connection, broker, request, response);
             logEnds.onHeartbeat(broker, LogEndField.read(request));
             capacities.put(broker.id(),
@@ -235,8 +233,7 @@ public final class BrokerLifecycle implements ControllerActivationListener {
             sweepOfflineDirectories(broker, request.offlineLogDirs());
             response.setIsFenced(broker.isFenced()).setShouldShutDown(action == HeartbeatAction.SHUT_DOWN);
         }
-        if (report != null)
-            StallFields.acknowledge(response, stalls.wantsProbes());
+        StallFields.acknowledge(response, stalls.wantsProbes());
         times.leaseTerms(sweeps.leaseOffset(request.brokerId())).addTo(response);
         callback.accept(new Answered<>(response));
     }

@@ -4,7 +4,6 @@ import io.tidemark.controller.call.StallReport;
 import io.tidemark.controller.call.StalledDirectory;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a broker's last heartbeat has said about its shards and disks.
@@ -15,13 +14,7 @@ record ReportedCondition(StallReport report, long atMs) {
     /** Another broker is doing better only if the stall is this many times as long as its own recent delays. */
     static final int BETTER_FACTOR = 4;
 
-    /** A broker of an older release sends heartbeats only while its shards work, so each counts as a probe. */
-    static ReportedCondition of(@Nullable StallReport report, long nowMs) {
-        return new ReportedCondition(
-                report == null ? StallReport.newBuilder().setProbeAgeMs(0).build() : report, nowMs);
-    }
-
-    /** Returns the stalled directories in which the broker leads partitions. */
+    /** Returns the stalled directories in which the broker leads partitions. A report has the worst one apart. */
     List<StalledDirectory> directories() {
         StalledDirectory worst = StalledDirectory.newBuilder().setStalledMs(report.getDiskStalledMs())
                 .addAllTopics(report.getTopicsList()).build();

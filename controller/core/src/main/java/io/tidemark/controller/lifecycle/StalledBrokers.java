@@ -90,8 +90,8 @@ final class StalledBrokers {
         explanations = new StallExplanations(controller, times);
     }
 
-    void onHeartbeat(BrokerImage broker, @Nullable StallReport report) {
-        ReportedCondition condition = ReportedCondition.of(report, clock.monotonicMs());
+    void onHeartbeat(BrokerImage broker, StallReport report) {
+        ReportedCondition condition = new ReportedCondition(report, clock.monotonicMs());
         conditions.put(broker.id(), condition);
         if (condition.report().getStuckMs() > 0 || condition.report().getTopicsCount() > 0)
             hindered.add(broker.id());
@@ -102,7 +102,7 @@ final class StalledBrokers {
         if (!needsSuccessors(broker.id()))
             swept.remove(broker.id());
         else if (sweeps.kind(broker.id()) == null)
-            relieve(broker, condition);
+            moveLeaders(broker, condition);
     }
 
     /** Returns whether the brokers are to probe their disks, since one of them may have to be replaced. */
@@ -151,7 +151,7 @@ final class StalledBrokers {
                 .map(Map.Entry::getKey).collect(Collectors.toSet());
     }
 
-    private void relieve(BrokerImage broker, ReportedCondition stalled) {
+    private void moveLeaders(BrokerImage broker, ReportedCondition stalled) {
         FailoverDelays delays = times.delaysIn(controller.newest());
         Comparison comparison = compare(broker.id(), stalled, delays.all());
         if (!comparison.hasBetterBroker() || comparison.equals(swept.put(broker.id(), comparison)))

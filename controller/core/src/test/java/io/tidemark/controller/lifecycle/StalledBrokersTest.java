@@ -95,7 +95,7 @@ class StalledBrokersTest {
         var response = brokers.getFirst().heartbeats().getLast();
         var received = new BrokerHeartbeatResponseData(
                 MessageUtil.toByteBufferAccessor(response, (short) 1), (short) 1);
-        assertThat(StallFields.isAcknowledged(received)).isTrue();
+        assertThat(received.unknownTaggedFields()).as("the request for probes, and the terms").hasSize(2);
         assertThat(LeaseTerms.read(received).doubtMs()).isEqualTo(700);
     }
 
@@ -212,11 +212,11 @@ class StalledBrokersTest {
     }
 
     @Test
-    void brokerOfAnOlderReleaseIsASuccessor() {
+    void brokerWithoutAReportIsNoSuccessor() {
         fixture.unfenced(4);
         fixture.topic(new int[] {1, 4});
         getsStuck(1);
-        assertThat(fixture.msUntilFenced(1)).isLessThan(1_600L);
+        assertNothingChangesFor(20_000);
     }
 
     @Test

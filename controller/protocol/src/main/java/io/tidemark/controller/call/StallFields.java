@@ -2,15 +2,13 @@ package io.tidemark.controller.call;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
-import java.util.Optional;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The tagged fields by which a heartbeat carries a {@link StallReport}, and its response asks for a probe of the broker's
- * disks. Older releases send neither. Stateless.
+ * disks. Stateless.
  */
 public final class StallFields {
     /** Follows the tag of {@link ReplicaCapacityField}, which must be added first. */
@@ -22,31 +20,27 @@ public final class StallFields {
         heartbeat.unknownTaggedFields().add(new RawTaggedField(TAG, report.toByteArray()));
     }
 
-    /** Returns the report of a heartbeat; null if it has none, or one that is malformed. */
-    public static @Nullable StallReport read(BrokerHeartbeatRequestData heartbeat) {
-        Optional<byte[]> field = find(heartbeat.unknownTaggedFields());
+    /** Returns the report of a heartbeat. If it has none or a malformed one, that shows neither a stall nor a probe. */
+    public static StallReport read(BrokerHeartbeatRequestData heartbeat) {
         try {
-            return field.isEmpty() ? null : StallReport.parseFrom(field.get());
+            return StallReport.parseFrom(find(heartbeat.unknownTaggedFields()));
         } catch (InvalidProtocolBufferException malformed) {
-            return null;
+            return StallReport.getDefaultInstance();
         }
     }
 
-    /** Says in a response that the report was read, and whether the broker is to probe its disks. */
+    /** Says whether the broker is to probe its disks. A stuck broker of 1.2.0 sends no heartbeats without this field. */
     public static void acknowledge(BrokerHeartbeatResponseData response, boolean wantsProbe) {
         response.unknownTaggedFields().add(new RawTaggedField(TAG, new byte[] {(byte) (wantsProbe ? 1 : 0)}));
     }
 
-    public static boolean isAcknowledged(BrokerHeartbeatResponseData response) {
-        return find(response.unknownTaggedFields()).isPresent();
-    }
-
     public static boolean wantsProbe(BrokerHeartbeatResponseData response) {
-        return find(response.unknownTaggedFields()).filter(data -> data.length > 0 && data[0] != 0)
-                .isPresent();
+        byte[] field = find(response.unknownTaggedFields());
+        return field.length > 0 && field[0] != 0;
     }
 
-    private static Optional<byte[]> find(List<RawTaggedField> fields) {
-        return fields.stream().filter(each -> each.tag() == TAG).map(RawTaggedField::data).findFirst();
+    private static byte[] find(List<RawTaggedField> fields) {
+        return fields.stream().filter(field -> field.tag() == TAG).map(RawTaggedField::data).findFirst()
+                .orElse(new byte[0]);
     }
 }

@@ -22,30 +22,31 @@ class LeaseTermsTest {
     }
 
     @Test
-    void fieldOfAnOlderControllerGivesOnlyItsDoubt() {
-        addField(ByteBuffer.allocate(Integer.BYTES).putInt(700));
-        assertThat(received()).isEqualTo(new LeaseTerms(700, LeaseTerms.UNKNOWN, 0, 0));
-    }
-
-    @Test
-    void fieldBeginsWithTheDoubtForOlderBrokers() {
+    void fieldHasTheLayoutThatThePreviousReleaseReads() {
         TERMS.addTo(response);
         RawTaggedField field = response.unknownTaggedFields().getFirst();
         assertThat(field.tag()).isEqualTo(TAG);
-        assertThat(ByteBuffer.wrap(field.data()).getInt()).isEqualTo(700);
+        assertThat(field.data()).isEqualTo(
+                ByteBuffer.allocate(20).putInt(700).putInt(1_500).putInt(7_000).putLong(1L << 40).array());
     }
 
     @Test
     void missingOrShortFieldGivesNoTerms() {
         assertThat(received()).isEqualTo(LeaseTerms.NONE);
-        addField(ByteBuffer.allocate(3));
+        addField(ByteBuffer.allocate(19));
         assertThat(received()).isEqualTo(LeaseTerms.NONE);
     }
 
     @Test
-    void negativeTimesAndFurtherValuesAreIgnored() {
-        addField(ByteBuffer.allocate(28).putInt(-1).putInt(-1).putInt(-1).putLong(5).putLong(6));
-        assertThat(received()).isEqualTo(new LeaseTerms(0, LeaseTerms.UNKNOWN, 0, 5));
+    void negativeDoubtGivesNoLease() {
+        addField(ByteBuffer.allocate(20).putInt(-1).putInt(1_500).putInt(0).putLong(5));
+        assertThat(received().covers(0)).isFalse();
+    }
+
+    @Test
+    void furtherValuesAreIgnored() {
+        addField(ByteBuffer.allocate(28).putInt(700).putInt(1_500).putInt(7_000).putLong(1L << 40).putLong(6));
+        assertThat(received()).isEqualTo(TERMS);
     }
 
     private void addField(ByteBuffer bytes) {

@@ -58,11 +58,10 @@ public final class TaggedFieldFuzzer implements FuzzTarget {
     }
 
     private static boolean isStallReport(RawTaggedField field) {
-        BrokerHeartbeatResponseData response = with(field, new BrokerHeartbeatResponseData());
-        if (StallFields.wantsProbe(response))
-            assertThat(StallFields.isAcknowledged(response)).isTrue();
+        if (StallFields.wantsProbe(with(field, new BrokerHeartbeatResponseData())))
+            assertThat(field.size()).isPositive();
         StallReport report = StallFields.read(with(field, new BrokerHeartbeatRequestData()));
-        if (report == null)
+        if (report.equals(StallReport.getDefaultInstance()))
             return false;
         BrokerHeartbeatRequestData again = new BrokerHeartbeatRequestData();
         StallFields.add(again, report);

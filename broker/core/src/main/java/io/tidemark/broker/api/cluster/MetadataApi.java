@@ -5,7 +5,7 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.AuthorizedOperations;
-import io.tidemark.broker.api.BrokerRetention;
+import io.tidemark.broker.api.LibrdkafkaMetadataWorkaround;
 import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.api.TopicNameChecks;
@@ -73,6 +73,8 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
 
     @Override
     public void handle(ApiRequest<MetadataRequestData> request, Responder<MetadataResponseData> responder) {
+        if (namesTopics(request))
+            images.beginToFindOut();
         if (namesTopics(request) && mustWait(request) && !request.connection().isClosed()) {
             request.connection().shard().schedule(FIND_OUT_POLL_MS, () -> handle(request, responder));
             return;
@@ -91,8 +93,8 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
     }
 
     /**
-     * A successor is named only in a response that leaves at once. One that has waited behind writes would arrive when the
-     * doubt is over, right before its correction. librdkafka 2.0 then stays with the wrong broker for good.
+     * A stale leader names its likely successor. If that response is queued behind writes, it may be wrong when it
+     * arrives, and librdkafka 2.0 never corrects it. So the response is built only when it can be sent at once.
      */
     private boolean mustWait(ApiRequest<MetadataRequestData> request) {
         return images.isFindingOut() || (images.hasStaleLeaders()
@@ -108,7 +110,7 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
             ApiRequest<MetadataRequestData> request) {
         List<BrokerImage> reachable = namesTopics(request) ? preferred(view, response) : view.reachable();
         response.setControllerId(controllerId(reachable, request));
-        for (BrokerImage each : BrokerRetention.isNeededBy(request) ? view.registered() : reachable) {
+        for (BrokerImage each : LibrdkafkaMetadataWorkaround.isNeededBy(request) ? view.registered() : reachable) {
             Listener address = each.listener(view.listenerName()).orElseThrow();
             response.brokers().add(new MetadataResponseBroker().setNodeId(each.id())
                     .setHost(address.getHost())

@@ -4,7 +4,7 @@ import io.tidemark.broker.access.TopicNames;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
-import io.tidemark.broker.api.BrokerRetention;
+import io.tidemark.broker.api.LibrdkafkaMetadataWorkaround;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.peer.Peers;
 import io.tidemark.broker.produce.SchemaValidation;
@@ -79,7 +79,7 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             return;
         }
         if (request.body().transactionalId() != null)
-            BrokerRetention.markTransactional(request.connection());
+            LibrdkafkaMetadataWorkaround.markTransactional(request.connection());
         ProduceRequestState state = new ProduceRequestState(request, images, responder, clock.monotonicMs());
         if (state.openAppends().isEmpty()) {
             state.respond();

@@ -8,7 +8,7 @@ import io.tidemark.broker.access.TopicNames;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
-import io.tidemark.broker.api.BrokerRetention;
+import io.tidemark.broker.api.LibrdkafkaMetadataWorkaround;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
@@ -73,7 +73,7 @@ public record TxnOffsetCommitApi(GroupCoordinators groups, MetadataCache images,
     @Override
     public void handle(ApiRequest<TxnOffsetCommitRequestData> request,
             Responder<TxnOffsetCommitResponseData> responder) {
-        BrokerRetention.markTransactional(request.connection());
+        LibrdkafkaMetadataWorkaround.markTransactional(request.connection());
         short version = request.version();
         boolean byId = version >= FIRST_WITH_IDS;
         OffsetCommitResponseBuilder results = new OffsetCommitResponseBuilder(byId,

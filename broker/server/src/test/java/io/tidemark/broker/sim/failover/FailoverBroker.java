@@ -18,7 +18,6 @@ import io.tidemark.broker.sim.link.SimulatedLink;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
-import io.tidemark.common.config.key.QuorumKeys;
 import io.tidemark.common.disk.DiskThreads;
 import io.tidemark.common.disk.PacedDisk;
 import io.tidemark.common.metadata.record.Listener;
@@ -84,8 +83,7 @@ final class FailoverBroker {
             Executor io = process.pool(process + " io", 2, 1_000, 2);
             Allowance allowance = new Allowance(clock, world.links::allowanceMs);
             allowance.watchTimers(metadataShard);
-            ControllerContact contact = new ControllerContact(clock,
-                    config.get(QuorumKeys.BROKER_SESSION_TIMEOUT_MS), allowance);
+            ControllerContact contact = new ControllerContact(clock, allowance);
             images = new MetadataCache(config, contact);
             replicas = new ReplicaHost(new ReplicaHost.Dependencies(config, shards,
                     new ShardPlacement(id, shards.size(), _ -> 0), store, io, clock, world.faults, images,

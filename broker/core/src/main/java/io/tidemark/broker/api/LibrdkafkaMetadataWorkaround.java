@@ -8,13 +8,13 @@ import io.tidemark.broker.net.ClientConnection;
  * broker that a response leaves out. If a transactional producer has cached that broker as a group's coordinator, its
  * {@code send_offsets_to_transaction} hangs, even after the broker is back.
  */
-public final class BrokerRetention {
+public final class LibrdkafkaMetadataWorkaround {
     /** Clients with this version of Metadata stop using a broker that the response leaves out. */
     private static final short FIRST_THAT_DROPS_BROKERS = 13;
 
     private static final AttributeKey<Boolean> IS_TRANSACTIONAL = AttributeKey.valueOf("isTransactional");
 
-    private BrokerRetention() {}
+    private LibrdkafkaMetadataWorkaround() {}
 
     /** Records that a connection has sent a request of a transactional producer. */
     public static void markTransactional(ClientConnection connection) {

@@ -769,7 +769,7 @@ inline EndFaults() {
   skips = 0; moves = 0; minChanges = 0; reassignments = 0; faultsLeft = 0
 }
 
-/* [The ISR] The lag rule, the slow rule and the quick rule depend on time, so any follower may be proposed out. */
+/* [The ISR] Whether a member is overdue depends on time, so any follower may be proposed out. */
 #define MayRemove(b, set) (May(lags) && MayPropose(b) && Minus(set, View(b).isr) == 0)
 
 inline Remove(b, set) {

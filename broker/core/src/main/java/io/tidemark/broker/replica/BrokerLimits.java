@@ -63,9 +63,7 @@ record BrokerLimits(NodeConfig node, MetadataCache cache, Clock clock, int shard
         ReplicationLimits standard = ReplicationLimits.DEFAULT;
         long lagMs = node.get(ReplicationKeys.REPLICA_LAG_TIME_MAX_MS);
         long quickLagMs = Math.min(lagMs, standard.quickLagMs());
-        // A shortened lag time asks for quick removals, also while the nodes warm up.
-        long warmUpMs = lagMs < standard.replicaLagTimeMaxMs() ? 0 : standard.warmUpMs();
-        return new ReplicationLimits(lagMs, quickLagMs, warmUpMs, standard.isrRetryMs(), standard.ioRetryMs(),
+        return new ReplicationLimits(lagMs, quickLagMs, standard.isrRetryMs(), standard.ioRetryMs(),
                 standard.maxWaitingProduces(), standard.maxWaitingFetches(), standard.maxWaitingDeletes(),
                 flushCheckMs(), shardCount);
     }

@@ -20,7 +20,7 @@ import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.Countdown;
 import io.tidemark.replication.directory.LogStore;
-import io.tidemark.replication.isr.SlowBrokers;
+import io.tidemark.replication.isr.FollowerLinks;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.metadata.Mirroring;
 import io.tidemark.replication.metadata.PartitionRegistration;
@@ -93,7 +93,7 @@ public final class ReplicaHost {
     private final List<ShardReplicas> shards = new ArrayList<>();
     private final PreferredDirectories preferred;
     private final ReplicationThrottles throttles;
-    private final SlowBrokers slowBrokers;
+    private final FollowerLinks followerLinks;
     private final AtomicBoolean isCheckpointing = new AtomicBoolean();
     /** Most topics have equal configs, and share one object. */
     private LogConfig lastLogConfig = LogConfig.DEFAULT;
@@ -113,7 +113,7 @@ public final class ReplicaHost {
         moves = limits.newMoveThrottle();
         cleanings = limits.newCleanerConfig();
         scrubs = limits.newScrubThrottle();
-        slowBrokers = new SlowBrokers(limits.replication());
+        followerLinks = new FollowerLinks(limits.replication());
         throttles = limits.newReplicationThrottles();
         for (int i = 0; i < dependencies.shards().size(); i++)
             shards.add(onShard(i));
@@ -128,7 +128,7 @@ public final class ReplicaHost {
                                 dependencies.proposals()),
                         dependencies.cache(), dependencies.fetches().apply(index), limits.replication(),
                         throttles)
-                        .with(slowBrokers)
+                        .with(followerLinks)
                         .with(dependencies.repairs().apply(index), dependencies.damages()),
                 index);
         return new ShardReplicas(dependencies.store(), queues, context,

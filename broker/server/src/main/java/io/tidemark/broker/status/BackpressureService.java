@@ -80,7 +80,7 @@ public record BackpressureService(ReplicaHost replicas) implements BrokerService
     static HeldBackPartition.Cause cause(@Nullable WaitCause cause) {
         return switch (cause) {
             case null -> HeldBackPartition.Cause.CAUSE_UNSPECIFIED;
-            case REPLICATION -> HeldBackPartition.Cause.REPLICATION;
+            case REPLICATION, IN_DOUBT -> HeldBackPartition.Cause.REPLICATION;
             case DISK -> HeldBackPartition.Cause.DISK;
             case CATCH_UP -> HeldBackPartition.Cause.CATCH_UP;
         };

@@ -36,11 +36,6 @@ public interface DirectoryWrites {
         return Long.MAX_VALUE;
     }
 
-    /** Returns whether so much has been written recently that single writes may block for a moment. Safe on any thread. */
-    default boolean isUnderHeavyLoad() {
-        return false;
-    }
-
     /**
      * Returns the threads for a flush.
      *

@@ -1,7 +1,6 @@
 package io.tidemark.replication.journal;
 
 import io.tidemark.common.disk.DirectoryWrites;
-import io.tidemark.common.disk.HeavyLoadDetector;
 import io.tidemark.common.disk.PacedDisk;
 import io.tidemark.common.disk.PendingWork;
 import io.tidemark.common.disk.WriteRate;
@@ -68,7 +67,6 @@ public final class DirectoryWriter implements DirectoryWrites {
     /** Apart, since the page cache still takes writes when the disk below it hangs. */
     private final PendingWork syncedCommits;
     private final PendingWork otherCommits;
-    private final HeavyLoadDetector load;
     private final WriterCounts counts = new WriterCounts();
     /** Keeps background work from writing the journal's header or mark after {@link #close}. */
     private final Mutex closing;
@@ -91,7 +89,6 @@ public final class DirectoryWriter implements DirectoryWrites {
         backgroundThreads = setup.threads().pool(name + "-write", BACKGROUND_THREADS, MAX_TASKS);
         syncedCommits = new PendingWork(setup.clock());
         otherCommits = new PendingWork(setup.clock());
-        load = new HeavyLoadDetector(setup.clock());
         closing = newMutex();
         journal = new Journal(this, setup.clock());
         rounds = new CommitRounds(name, this, journal, setup.clock(), setup.threads());
@@ -129,11 +126,6 @@ public final class DirectoryWriter implements DirectoryWrites {
     @Override
     public long dirtyLimitBytes() {
         return pageCache.dirtyLimitBytes();
-    }
-
-    @Override
-    public boolean isUnderHeavyLoad() {
-        return load.isHeavy() || isBehind();
     }
 
     @Override
@@ -308,7 +300,6 @@ public final class DirectoryWriter implements DirectoryWrites {
         if (bytes == 0)
             return;
         counts.written(bytes);
-        load.written(bytes);
     }
 
     @Nullable

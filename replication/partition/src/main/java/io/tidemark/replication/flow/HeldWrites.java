@@ -126,7 +126,7 @@ final class HeldWrites {
         countTime(nowMs);
         noteWriter(write, nowMs);
         if (isEmpty())
-            cause = WaitCause.REPLICATION;
+            cause = WaitCause.IN_DOUBT;
         addTime(nowMs - Math.max(nowMs - write.heldMs(), lastHeldMs), nowMs);
     }
 

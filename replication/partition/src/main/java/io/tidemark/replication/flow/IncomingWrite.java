@@ -18,6 +18,11 @@ public interface IncomingWrite {
     /** Returns the time after which it is no longer appended if it has had to wait, by the monotonic clock. */
     long deadlineMs();
 
+    /** Returns the time by which the followers must have copied a backlog, if it is to be appended behind that. */
+    default long backlogDeadlineMs() {
+        return deadlineMs();
+    }
+
     /** Identifies its connection. Only the writes of one connection keep their order. */
     Object connection();
 

@@ -5,9 +5,10 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The place where load delays the appends to one partition. Every write waits for its connection's turn at the disk. One
- * with acks=all also waits for room in the {@link ReplicationWindow}, and for the {@link CatchUpPace}. A write that is
- * still here at its deadline fails without an append. The gate outlasts the replica's roles. Owned by the shard.
+ * Holds the appends to one partition back while its disk or its followers have no room. Every write waits for its
+ * connection's turn at the disk. One with acks=all also waits for room in the {@link ReplicationWindow}, and for the
+ * {@link CatchUpPace}. A write that is still here at its deadline fails without an append. The gate outlasts
+ * the replica's roles. Owned by the shard.
  */
 public final class WriteGate {
     /** After releasing this many bytes, the shard serves its connections before it releases more. */
@@ -75,7 +76,8 @@ public final class WriteGate {
         if (!write.awaitsReplication())
             return null;
         boolean isPaced = catchUp != null && catchUp.delayMs() > 0;
-        boolean hasRoom = window.fits(write.bytes()) || window.hasCreditFor(write.bytes(), write.deadlineMs())
+        boolean hasRoom = window.fits(write.bytes())
+                || window.hasCreditFor(write.bytes(), write.backlogDeadlineMs())
                 || (window.mayBorrow() && (isBorrowing || shared.isAvailable()));
         if ((hasRoom && !isPaced) || !replica.isCommitting())
             return null;

@@ -77,7 +77,7 @@ final class CopySpeed {
      * flight counts too, since a slow follower of many partitions rarely completes one of each.
      */
     boolean isSlowBeside(CopySpeed other, long nowMs) {
-        boolean isOverdue = sentBytes > TransferTimes.SMALL_RESPONSE_BYTES
+        boolean isOverdue = sentBytes > FollowerLinks.SMALL_RESPONSE_BYTES
                 && outstandingMs(nowMs) > SLOW_FACTOR * other.expectedMs(sentBytes);
         return !isDistant && (isOverdue || SLOW_FACTOR * bytes * other.ms < other.bytes * ms);
     }

@@ -103,11 +103,10 @@ final class IsrNegotiation {
             throw local.fault("proposes ISR " + newIsr + " too early, with " + this);
         if (base.isr().contains(base.leader()) && !newIsr.contains(base.leader()))
             throw local.fault("proposes ISR " + newIsr + " without its leader");
-        for (int i = 0; i < followers.count(); i++) {
-            ReplicaProgress each = followers.get(i);
-            boolean joins = newIsr.contains(each.brokerId()) && !base.isr().contains(each.brokerId());
-            if (joins && each.logEndOffset() < local.log().highWatermark())
-                throw local.fault("proposes to add " + each + ", which lacks committed records");
+        for (ReplicaProgress follower : followers.all()) {
+            boolean joins = newIsr.contains(follower.brokerId()) && !base.isr().contains(follower.brokerId());
+            if (joins && follower.logEndOffset() < local.log().highWatermark())
+                throw local.fault("proposes to add " + follower + ", which lacks committed records");
         }
         Attempt attempt = new Attempt(base, newIsr, members(base, newIsr), context.nowMs());
         current = attempt;

@@ -7,30 +7,36 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which replicas belong into the ISR. Three rules:
- * <ul>
- * <li>A member that has not been caught up for {@code replica.lag.time.max.ms} is removed, and so is one
- * that has held writers back for that long while another member copied much faster ({@link SlowBrokers}). A member that
- * still copies stays if {@code min.insync.replicas} requires it: without it, writers would not be faster but fail.
- * It also stays if the other followers are no better, unless all of them lag and the leader may remain alone.
- * <li>A member that has not fetched for {@link ReplicationLimits#quickLagMs}, or longer if it is busy
- * ({@link TransferTimes}, {@link SilenceAllowance}), while a produce request has waited for it that long is
- * removed, as long as {@code min.insync.replicas} members remain, so that a hung broker does not
- * block producers for {@code replica.lag.time.max.ms}. If a produce request has already waited that long for it in
- * another partition, and it has not fetched since, it is removed at once. No member is removed by this rule if the
- * controllers have not answered since the member's last fetch either: then this leader is probably the one that is
- * cut off, and would remain alone in the ISR.
- * <li>A follower is added when it has everything below the high watermark and below the leader epoch's start offset,
- * has persisted a log start offset at least as high as the leader's, and its broker may join (KIP-841).
- * </ul>
- * Owned by the shard; stateless.
+ * Decides which replicas belong into the ISR.
+ *
+ * <p>Writers wait for every member, so one that hangs or crawls must leave. But each that leaves costs a copy, and under
+ * overload all of them are late. So a member leaves only if it is {@link Overdue}, the worst one first, and as long as
+ * {@code min.insync.replicas} members remain: with fewer, writers would fail instead of being faster. Only one that has
+ * stopped leaves regardless.
+ *
+ * <p>A follower joins when it has everything below the high watermark and below the leader epoch's start offset, has
+ * persisted a log start offset at least as high as the leader's, and its broker may join (KIP-841).
+ *
+ * <p>Owned by the shard; ends with the leader epoch.
  */
 final class IsrPolicy {
-    private static final Comparator<ReplicaProgress> FURTHEST_BEHIND_FIRST = Comparator
-            .comparingLong(ReplicaProgress::logEndOffset);
+    /** How a member keeps records waiting for too long, from the worst way to the mildest. */
+    enum Overdue {
+        /** It lacks records, and has copied none for the lag time. */
+        STOPPED,
+        /** A write waits for it, and it has not fetched for the quick lag and the allowance. */
+        SILENT,
+        /** It copies, but lags by the lag time, or by the quick lag and the allowance if its broker is slow. */
+        SLOW
+    }
+
+    record Leaver(ReplicaProgress member, Overdue why) {}
+
+    private static final Comparator<Leaver> WORST_FIRST = Comparator.comparing(Leaver::why)
+            .thenComparingLong(leaver -> leaver.member.logEndOffset())
+            .thenComparingLong(leaver -> leaver.member.lastSeenMs());
 
     private final IsrContext context;
     private final LocalReplica local;
@@ -39,168 +45,147 @@ final class IsrPolicy {
     private final boolean isNewPartition;
     private final BooleanSupplier isUnderMinIsr;
 
+    /** When the log last grew while all members had everything. An idle follower does not repeat its position. */
+    private long isrCaughtUpMs;
+
     IsrPolicy(IsrContext context, LocalReplica local, Followers followers, long epochStartOffset,
-            boolean isNewPartition,
-            BooleanSupplier isUnderMinIsr) {
+            boolean isNewPartition, BooleanSupplier isUnderMinIsr) {
         this.context = context;
         this.local = local;
         this.followers = followers;
         this.epochStartOffset = epochStartOffset;
         this.isNewPartition = isNewPartition;
         this.isUnderMinIsr = isUnderMinIsr;
+        isrCaughtUpMs = context.nowMs();
     }
 
+    /** Called before the leader appends: members that have everything begin to lag only now. */
+    void beforeAppend() {
+        isrCaughtUpMs = isrCaughtUpMs();
+    }
+
+    /** Returns when all members last had everything. */
+    long isrCaughtUpMs() {
+        return local.log().highWatermark() == local.log().logEndOffset() ? context.nowMs() : isrCaughtUpMs;
+    }
+
+    // ---- leaving
+
     /**
-     * Returns the ISR without the members that lag by the first rule.
+     * Returns the members that are to leave.
      *
-     * @param isrCaughtUpMs when all members had everything; the time of a follower's last fetch may be older, since it
-     *     sends its position again only after new records
+     * @param awaitedOffset the offset that the oldest write waits for; {@link ReplicaProgress#UNKNOWN} without a write
+     * @param sinceMs when it began to wait for the followers
      */
-    BrokerIds withoutLaggards(BrokerIds isr, long isrCaughtUpMs, int minInsync, long nowMs) {
-        List<ReplicaProgress> copying = new ArrayList<>(0);
-        BrokerIds left = isr;
-        BrokerIds keepingUp = isr;
-        for (int i = 0; i < followers.count(); i++) {
-            ReplicaProgress follower = followers.get(i);
-            if (!isLagging(follower, isrCaughtUpMs, nowMs))
-                continue;
-            keepingUp = keepingUp.minus(follower.brokerId());
-            if (nowMs - Math.max(follower.lastAdvanceMs(), isrCaughtUpMs) > context.limits()
-                    .replicaLagTimeMaxMs())
-                left = left.minus(follower.brokerId());
-            else if (!isAsGoodAsTheOthers(follower, isr, nowMs))
-                copying.add(follower);
+    List<Leaver> leavers(long awaitedOffset, long sinceMs, int isrSize, int minInsync) {
+        long nowMs = context.nowMs();
+        List<Leaver> overdue = new ArrayList<>(0);
+        for (ReplicaProgress member : followers.members()) {
+            if (hasStopped(member, nowMs))
+                overdue.add(new Leaver(member, Overdue.STOPPED));
+            else if (member.logEndOffset() < awaitedOffset && isSilent(member, sinceMs, nowMs))
+                overdue.add(new Leaver(member, Overdue.SILENT));
+            else if (isLagging(member, nowMs) && !isAsGoodAsTheOthers(member, minInsync, nowMs))
+                overdue.add(new Leaver(member, Overdue.SLOW));
         }
-        // Without all laggards the high watermark does advance, and none of them can be elected.
-        if (minInsync == 1 && keepingUp.size() == 1)
-            return keepingUp;
-        copying.sort(FURTHEST_BEHIND_FIRST);
-        for (int i = 0; i < copying.size() && left.size() > minInsync; i++)
-            left = left.minus(copying.get(i).brokerId());
-        return left;
+        overdue.sort(WORST_FIRST);
+        int spare = isrSize - minInsync;
+        while (!overdue.isEmpty() && overdue.size() > spare && overdue.getLast().why != Overdue.STOPPED)
+            overdue.removeLast();
+        return overdue;
+    }
+
+    /** Returns the age of the oldest record that a member lacks. */
+    private long lagMs(ReplicaProgress member, long nowMs) {
+        return member.logEndOffset() == local.log().logEndOffset() ? 0
+                : nowMs - Math.max(member.lastCaughtUpMs(), isrCaughtUpMs);
+    }
+
+    private boolean hasStopped(ReplicaProgress member, long nowMs) {
+        return Math.min(lagMs(member, nowMs), nowMs - member.lastAdvanceMs()) > context.limits()
+                .replicaLagTimeMaxMs();
     }
 
     /**
-     * Returns whether a member is not slow, and no other follower in the ISR has even half of what it lacks. Then the writers are
-     * too fast for all of them, and it would rejoin at the high watermark right after its removal.
+     * A leader that can send but not receive finds all members silent, and would remain alone in the ISR. So a silence
+     * counts only if the controllers have answered during it.
      */
-    private boolean isAsGoodAsTheOthers(ReplicaProgress member, BrokerIds isr, long nowMs) {
-        if (isr.size() < 3 || !member.speed().isKnown()
-                || context.slowBrokers().contains(member.brokerId(), nowMs))
-            return false;
-        long halfwayOffset = (member.logEndOffset() + local.log().logEndOffset()) / 2;
-        for (int i = 0; i < followers.count(); i++) {
-            ReplicaProgress other = followers.get(i);
-            if (isr.contains(other.brokerId()) && other.logEndOffset() >= halfwayOffset)
-                return false;
-        }
-        return true;
+    private boolean isSilent(ReplicaProgress member, long sinceMs, long nowMs) {
+        return (context.silentBrokers().contains(member.brokerId()) || !mayBeBusy(member, sinceMs, nowMs))
+                && context.cluster().haveControllersAnsweredSince(member.lastSeenMs());
     }
 
-    /**
-     * Reports the members that lag and are much slower than another. Unless writes are held back, responses may be so
-     * small that distance looks like slowness; then the lag must be longer than two round trips can explain. On a starved
-     * machine, chance decides which member is faster, so the lag must be longer still.
-     */
-    void findSlowMembers(BrokerIds isr, long isrCaughtUpMs, long nowMs) {
-        // If this disk is behind too, the writers would gain little without a follower that waits for its own.
-        if (local.writes().isBehind())
-            return;
-        long lagMs = context.silence()
-                .extendedMs(context.limits().quickLagMs() * (context.window().isSaturated() ? 1 : 2));
-        for (int i = 0; i < followers.count(); i++) {
-            ReplicaProgress follower = followers.get(i);
-            if (isr.contains(follower.brokerId()) && lagsBy(lagMs, follower, isrCaughtUpMs, nowMs)
-                    && followers.isSlow(follower, isr, nowMs))
-                context.slowBrokers().markDelaying(follower.brokerId(), nowMs);
-        }
+    /** Returns whether a running member may not have fetched yet, although it has lacked a record since a time. */
+    boolean mayBeBusy(ReplicaProgress member, long sinceMs, long nowMs) {
+        // Before it reports the first record of a new partition, it creates the log, and maybe hundreds of others.
+        boolean isCreatingLog = isNewPartition && member.logEndOffset() <= 0;
+        long usualMs = isCreatingLog ? context.limits().stallMs() : context.limits().quickLagMs();
+        return context.links().isReceiving(member.brokerId(), nowMs)
+                || nowMs - Math.max(member.lastSeenMs(), sinceMs) < context.withAllowance(usualMs);
     }
 
     /** A slow broker stays in the partitions in which it keeps up. */
-    private boolean isLagging(ReplicaProgress follower, long isrCaughtUpMs, long nowMs) {
-        ReplicationLimits limits = context.limits();
-        boolean isSlow = context.slowBrokers().contains(follower.brokerId(), nowMs);
-        long lagMs = isSlow ? limits.quickLagMs() : limits.replicaLagTimeMaxMs();
-        return lagsBy(lagMs, follower, isrCaughtUpMs, nowMs);
-    }
-
-    private boolean lagsBy(long lagMs, ReplicaProgress follower, long isrCaughtUpMs, long nowMs) {
-        return nowMs - isrCaughtUpMs > lagMs
-                && !follower.isCaughtUp(local.log().logEndOffset(), nowMs, lagMs);
+    private boolean isLagging(ReplicaProgress member, long nowMs) {
+        boolean isSlow = context.links().isSlow(member.brokerId(), nowMs);
+        return lagMs(member, nowMs) > (isSlow ? context.withAllowance(context.limits().quickLagMs())
+                : context.limits().replicaLagTimeMaxMs());
     }
 
     /**
-     * Returns the ISR without the members that block a produce request, removing as many as allowed, the one that has
-     * not fetched for the longest time first.
-     *
-     * @param requiredOffset the offset that the produce request waits for
-     * @param sinceMs when it started to wait
+     * Writers that outrun all followers make them lag alike, and one that leaves would rejoin at the high watermark at once.
+     * So a member whose broker is not slow stays unless another has half of what it lacks, or all may leave together.
      */
-    BrokerIds withoutSilent(BrokerIds isr, long requiredOffset, long sinceMs, int minInsync, long nowMs) {
-        BrokerIds left = isr;
-        while (left.size() > minInsync) {
-            ReplicaProgress silent = mostSilent(left, requiredOffset, nowMs);
-            if (silent == null)
-                break;
-            long silentMs = nowMs - Math.max(silent.lastSeenMs(), sinceMs);
-            if (silentMs < context.silence().allowedMs(silent, mayWaitForDisk(silent), nowMs)
-                    && !isKnownSilent(silent))
-                break;
-            if (!context.cluster().haveControllersAnsweredSince(silent.lastSeenMs()))
-                break;
-            left = left.minus(silent.brokerId());
+    private boolean isAsGoodAsTheOthers(ReplicaProgress member, int minInsync, long nowMs) {
+        if (followers.members().length < 2 || !member.speed().isKnown()
+                || context.links().isSlow(member.brokerId(), nowMs))
+            return false;
+        long halfwayOffset = (member.logEndOffset() + local.log().logEndOffset()) / 2;
+        boolean mayAllLeave = minInsync == 1;
+        for (ReplicaProgress other : followers.members()) {
+            if (other.logEndOffset() >= halfwayOffset)
+                return false;
+            mayAllLeave &= isLagging(other, nowMs);
         }
-        return left;
+        return !mayAllLeave;
     }
 
-    /** A follower may still be creating the log of a new partition, and its disk probably has the same load as this one. */
-    private boolean mayWaitForDisk(ReplicaProgress follower) {
-        return (isNewPartition && follower.logEndOffset() == ReplicaProgress.UNKNOWN)
-                || local.writes().isUnderHeavyLoad();
-    }
-
-    private boolean isKnownSilent(ReplicaProgress follower) {
-        return context.silentBrokers().contains(follower.brokerId());
-    }
-
-    private @Nullable ReplicaProgress mostSilent(BrokerIds isr, long requiredOffset, long nowMs) {
-        ReplicaProgress found = null;
-        for (int i = 0; i < followers.count(); i++) {
-            ReplicaProgress follower = followers.get(i);
-            if (!isr.contains(follower.brokerId()) || follower.logEndOffset() >= requiredOffset)
-                continue;
-            if (context.transfers().isReceiving(follower.brokerId(), nowMs) && !isKnownSilent(follower))
-                continue;
-            if (found == null || isMoreSilent(follower, found))
-                found = follower;
+    /**
+     * Back-pressure keeps even a member on a degraded disk or link within the lag time, at the cost of all writers. So this
+     * reports the members that another one outdoes to the {@link FollowerLinks}.
+     */
+    void reportSlowMembers() {
+        // If this disk is behind too, the writers would gain little without a follower that waits for its own.
+        if (followers.members().length < 2 || local.writes().isBehind())
+            return;
+        long nowMs = context.nowMs();
+        // Unless writes are held back, responses may be so small that two round trips to a distant member look slow.
+        long minLagMs = context
+                .withAllowance(context.limits().quickLagMs() * (context.window().isSaturated() ? 1 : 2));
+        for (ReplicaProgress member : followers.members()) {
+            for (ReplicaProgress other : followers.members()) {
+                if (lagMs(member, nowMs) > minLagMs && outdoes(other, member, nowMs))
+                    context.links().markDelaying(member.brokerId(), other.brokerId(), nowMs);
+            }
         }
-        return found;
     }
 
-    private boolean isMoreSilent(ReplicaProgress one, ReplicaProgress other) {
-        if (isKnownSilent(one) != isKnownSilent(other))
-            return isKnownSilent(one);
-        return one.lastSeenMs() < other.lastSeenMs();
+    /**
+     * Lanes and shards share a link, so a small response that has queued behind large ones makes a healthy member seem
+     * slow for a long time. So the faster member must also have less than half the lag.
+     */
+    private boolean outdoes(ReplicaProgress other, ReplicaProgress member, long nowMs) {
+        return 2 * lagMs(other, nowMs) < lagMs(member, nowMs)
+                && member.speed().isSlowBeside(other.speed(), nowMs);
     }
 
-    /** Returns the ISR with all followers that may join. */
-    BrokerIds withJoiners(BrokerIds isr) {
+    // ---- joining
+
+    /** Returns the ISR with the followers that may join, and have everything below an offset. */
+    BrokerIds withJoiners(BrokerIds isr, long minOffset) {
         BrokerIds joined = isr;
-        for (int i = 0; i < followers.count(); i++) {
-            ReplicaProgress follower = followers.get(i);
-            if (!isr.contains(follower.brokerId()) && mayJoin(follower))
-                joined = joined.plus(follower.brokerId());
-        }
-        return joined;
-    }
-
-    /** Returns the ISR with the followers that may join and are at the log end offset. Others join when they fetch. */
-    BrokerIds withIdleJoiners(BrokerIds isr) {
-        BrokerIds joined = isr;
-        for (int i = 0; i < followers.count(); i++) {
-            ReplicaProgress follower = followers.get(i);
-            boolean hasAll = follower.logEndOffset() == local.log().logEndOffset();
-            if (hasAll && !isr.contains(follower.brokerId()) && mayJoin(follower))
+        for (ReplicaProgress follower : followers.all()) {
+            if (!isr.contains(follower.brokerId()) && follower.logEndOffset() >= minOffset
+                    && mayJoin(follower))
                 joined = joined.plus(follower.brokerId());
         }
         return joined;
@@ -218,7 +203,7 @@ final class IsrPolicy {
     /** A slow broker catches up in one partition while the writers wait for it in another, and would never be out of all. */
     private boolean mayBrokerJoin(ReplicaProgress follower) {
         return context.cluster().mayJoinIsr(follower.brokerId(), follower.brokerEpoch())
-                && (!context.slowBrokers().contains(follower.brokerId(), context.nowMs())
+                && (!context.links().isSlow(follower.brokerId(), context.nowMs())
                         || isUnderMinIsr.getAsBoolean());
     }
 

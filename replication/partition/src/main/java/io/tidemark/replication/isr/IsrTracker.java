@@ -8,6 +8,8 @@ import io.tidemark.replication.request.ConsumerLocation;
 import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.FollowerView;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +19,10 @@ import org.slf4j.LoggerFactory;
  * fetches, proposes ISR changes, and advances the high watermark. Owned by the shard.
  */
 public final class IsrTracker {
+    private static final Comparator<ReplicaProgress> BEST_TO_READ_LAST = Comparator
+            .comparingLong(ReplicaProgress::logEndOffset).thenComparingLong(ReplicaProgress::lastCaughtUpMs)
+            .thenComparingInt(ReplicaProgress::brokerId);
+
     private static final Logger LOG = LoggerFactory.getLogger(IsrTracker.class);
 
     /** The leader, which has the requests that wait for the followers. Called on the shard. */
@@ -27,8 +33,8 @@ public final class IsrTracker {
         /** Called when a proposal was refused, so that the followers it adds no longer count. */
         void proposalRefused();
 
-        /** Called when a broker was found silent; must call {@link #removeSilent} if a produce request waits. */
-        void checkSilentFollowers();
+        /** Called when a broker was found silent; must call {@link #removeOverdue} if a write waits. */
+        void checkAwaitedMembers();
     }
 
     private final IsrContext context;
@@ -38,8 +44,6 @@ public final class IsrTracker {
     private final IsrPolicy policy;
     private final IsrNegotiation negotiation;
     private final LeaderLease lease;
-    private final HighWatermark highWatermark;
-    private final ReadReplicaSelector readReplicas;
 
     /** Invariant: the leader epoch stays the same, and the partition epoch rises. */
     private PartitionRegistration registration;
@@ -47,9 +51,6 @@ public final class IsrTracker {
     /** Only for logging: the high watermark at which records were last seen waiting, and the last one logged. */
     private long waitingAt = -1;
     private long loggedAt = -1;
-
-    /** When the log last grew while all members of the ISR had everything. */
-    private long isrCaughtUpMs;
 
     /** @param epochStartOffset the log end offset at the start of this leader epoch */
     public IsrTracker(IsrContext context, LocalReplica local, PartitionRegistration registration,
@@ -61,11 +62,8 @@ public final class IsrTracker {
         this.policy = new IsrPolicy(context, local, followers, epochStartOffset,
                 registration.leaderEpoch() == 0, this::isUnderMinIsr);
         this.negotiation = new IsrNegotiation(context, local, followers, listener);
-        this.lease = new LeaderLease(context, local.id(), followers, negotiation);
-        this.highWatermark = new HighWatermark(context, local, followers, policy, negotiation);
-        this.readReplicas = new ReadReplicaSelector(context.cluster(), registration.leader(), followers);
-        this.isrCaughtUpMs = context.nowMs();
-        followers.assign(registration.replicas(), registration.leader(), isrCaughtUpMs);
+        this.lease = new LeaderLease(context, local.id(), followers, negotiation, policy);
+        followers.assign(registration, context.nowMs());
     }
 
     /** Joins the other leaders of the shard, which tell each other about silent brokers. */
@@ -77,13 +75,13 @@ public final class IsrTracker {
         if (later.leaderEpoch() != registration.leaderEpoch() || !later.isLaterThan(registration))
             throw local.fault("leads by " + registration + ", and was updated to " + later);
         LOG.debug("{} had ISR {}, and now leads by {}", local.id(), registration.isr(), later);
-        followers.resetJoined(registration.isr(), later.isr(), context.nowMs());
-        later.isr().stream().filter(each -> !registration.isr().contains(each))
-                .forEach(context.slowBrokers()::onJoined);
+        // A broker that catches up shares its link with that work, so its delays until it joins do not make it slow.
+        later.isr().stream().filter(id -> !isMember(id))
+                .forEach(context.links()::excuse);
         registration = later;
         negotiation.superseded();
-        lease.isStillStale(later.isr());
-        followers.assign(later.replicas(), later.leader(), context.nowMs());
+        followers.assign(later, context.nowMs());
+        lease.refreshStale();
     }
 
     /** Ends with the leader epoch, and drops an unsettled proposal. */
@@ -102,7 +100,12 @@ public final class IsrTracker {
 
     /** The followers, in the order of the assigned replicas; those that are not in the ISR are the OSR. */
     public List<FollowerView> followers() {
-        return followers.views(registration.isr(), context.nowMs());
+        long nowMs = context.nowMs();
+        return Arrays.stream(followers.all())
+                .map(follower -> new FollowerView(follower.brokerId(), follower.logStartOffset(),
+                        follower.logEndOffset(), nowMs - follower.lastCaughtUpMs(),
+                        nowMs - follower.lastSeenMs(), isMember(follower.brokerId())))
+                .toList();
     }
 
     public boolean isFollower(int brokerId) {
@@ -123,18 +126,17 @@ public final class IsrTracker {
 
     /** Returns whether a replica is not in the ISR or has not yet fetched everything. */
     public boolean isAnyBehind() {
-        return registration.isr().size() <= followers.count()
+        return followers.members().length < followers.all().length
                 || local.log().highWatermark() < local.log().logEndOffset();
     }
 
     /** Returns whether the high watermark waits for members, all of which receive large responses of any partitions. */
     public boolean isAwaitingTransfers() {
         boolean isWaiting = false;
-        for (int i = 0; i < followers.count(); i++) {
-            ReplicaProgress each = followers.get(i);
-            if (!isMember(each.brokerId()) || each.logEndOffset() > local.log().highWatermark())
+        for (ReplicaProgress member : followers.members()) {
+            if (member.logEndOffset() > local.log().highWatermark())
                 continue;
-            if (!context.transfers().isReceiving(each.brokerId(), context.nowMs()))
+            if (!context.links().isReceiving(member.brokerId(), context.nowMs()))
                 return false;
             isWaiting = true;
         }
@@ -156,21 +158,27 @@ public final class IsrTracker {
 
     public int countCatchingUp() {
         int count = 0;
-        for (int i = 0; i < followers.count(); i++)
-            count += isCatchingUp(followers.get(i).brokerId()) ? 1 : 0;
+        for (ReplicaProgress follower : followers.all())
+            count += isCatchingUp(follower.brokerId()) ? 1 : 0;
         return count;
     }
 
-    /** Returns the follower that a consumer is to read from, or {@link FetchedPartition#NO_REPLICA}. */
+    /**
+     * Returns the member in a consumer's rack that has its fetch offset (KIP-392). Without one, or if the leader is in that
+     * rack itself, it returns {@link FetchedPartition#NO_REPLICA}.
+     */
     public int selectReadReplica(ConsumerLocation location, long fetchOffset) {
-        return readReplicas.select(registration.isr(), location, fetchOffset);
+        if (location.rack().isEmpty() || context.cluster().isNear(registration.leader(), location))
+            return FetchedPartition.NO_REPLICA;
+        return Arrays.stream(followers.members())
+                .filter(member -> member.has(fetchOffset) && context.cluster().isNear(member.brokerId(), location))
+                .max(BEST_TO_READ_LAST).map(ReplicaProgress::brokerId).orElse(FetchedPartition.NO_REPLICA);
     }
 
     /** Returns the lowest log start offset of the followers that are alive or could become leader, if there are any. */
     public long minLogStartOffset() {
         long low = Long.MAX_VALUE;
-        for (int i = 0; i < followers.count(); i++) {
-            ReplicaProgress follower = followers.get(i);
+        for (ReplicaProgress follower : followers.all()) {
             if (isAliveOrElectable(follower.brokerId()))
                 low = Math.min(low, follower.logStartOffset());
         }
@@ -197,29 +205,24 @@ public final class IsrTracker {
 
     /** Called before the leader appends: members that have everything begin to lag only now. */
     public void beforeAppend() {
-        if (local.log().highWatermark() == local.log().logEndOffset())
-            isrCaughtUpMs = context.nowMs();
+        policy.beforeAppend();
     }
 
     /**
      * Records the progress that a follower's fetch reports.
      *
-     * @return false if the fetch is ignored: it has an older broker epoch, or is not from a follower
+     * @return false if the fetch is ignored: it has an older broker epoch, is not from a follower, or lies beyond
+     *     this log
      */
     public boolean fetched(FetchReader.Follower reader, long fetchOffset) {
         ReplicaProgress follower = followers.find(reader.brokerId());
-        if (follower == null)
+        if (follower == null || fetchOffset > local.log().logEndOffset())
             return false;
-        long nowMs = context.nowMs();
-        long tookMs = follower.speed().outstandingMs(nowMs);
         if (!follower.fetched(reader.brokerEpoch(), fetchOffset, reader.logStartOffset(),
-                local.log().logEndOffset(), nowMs))
+                local.log().logEndOffset(), context.nowMs()))
             return false;
-        context.silence().fetched(reader.brokerId(), nowMs);
-        if (isMember(reader.brokerId()))
-            context.silence().acknowledged(tookMs, nowMs);
         context.silentBrokers().markActive(reader.brokerId());
-        lease.isStillStale(registration.isr());
+        lease.refreshStale();
         return true;
     }
 
@@ -234,7 +237,7 @@ public final class IsrTracker {
         long nowMs = context.nowMs();
         if (offset <= follower.logEndOffset() || !follower.speed().isMeasuring())
             follower.speed().sent(offset, responseBytes, requestedBytes, nowMs);
-        context.transfers().sent(follower, responseBytes, context.window().isSaturated(), nowMs);
+        context.links().sent(follower, responseBytes, context.window().isSaturated(), nowMs);
     }
 
     /** Records that other partitions have filled a follower's response. It waits for its turn, and is not silent. */
@@ -258,41 +261,45 @@ public final class IsrTracker {
                 || reader.logStartOffset() < follower.logStartOffset());
     }
 
-    /** Advances the high watermark of the log as far as possible, and returns whether it has changed. */
+    /**
+     * Advances the high watermark to the smallest replicated offset in the maximal ISR, and returns whether it has changed.
+     * A replica that leaves an ISR below {@code min.insync.replicas} stays eligible to lead, so nothing is committed without
+     * it while the ISR is that small (KIP-966).
+     */
     public boolean advanceHighWatermark() {
-        return highWatermark.advance(registration.isr(), minInsync());
+        long before = local.log().highWatermark();
+        if (isUnderMinIsr() || local.log().logEndOffset() == before)
+            return false;
+        long replicated = local.replicatedOffset();
+        for (ReplicaProgress follower : followers.all()) {
+            if (follower.logEndOffset() < replicated && isAwaited(follower))
+                replicated = follower.logEndOffset();
+        }
+        if (replicated <= before)
+            return false;
+        local.log().advanceHighWatermark(replicated);
+        return true;
+    }
+
+    private boolean isAwaited(ReplicaProgress follower) {
+        return isMember(follower.brokerId()) || negotiation.mayContain(follower.brokerId())
+                || policy.isJoining(follower, context.nowMs());
     }
 
     /** Restarts the lag times of all followers: this broker was stalled, and cannot tell which of them were silent. */
     public void stalled() {
         context.silentBrokers().clear();
-        followers.resetTimes(context.nowMs());
+        for (ReplicaProgress follower : followers.all())
+            follower.resetTimes(context.nowMs());
     }
 
-    /** As {@link SilenceAllowance#timerFired}. */
-    public void timerFired(long lateMs, boolean isPause) {
-        context.silence().timerFired(lateMs, isPause, context.nowMs());
+    public LeaderLease lease() {
+        return lease;
     }
 
-    /** Returns whether this leader has probably been replaced. Called for a write that cannot be answered now. */
-    public boolean checkStale() {
-        boolean hasIsrAll = local.log().highWatermark() == local.log().logEndOffset();
-        return lease.checkStale(registration.isr(), hasIsrAll ? context.nowMs() : isrCaughtUpMs);
-    }
-
-    /** Returns whether {@link #checkStale} has found this leader stale, and it still is. */
-    public boolean isStillStale() {
-        return lease.isStillStale(registration.isr());
-    }
-
-    /** As {@link LeaderLease#isFollowed}. */
-    public boolean isFollowed() {
-        return lease.isFollowed(registration.isr(), local.log().logEndOffset());
-    }
-
-    /** As {@link LeaderLease#isHeld}. */
+    /** Returns whether this leader may answer from its own state. */
     public boolean holdsLease() {
-        return lease.isHeld(registration.isr(), isUnderMinIsr());
+        return lease.isHeld(isUnderMinIsr());
     }
 
     // ---- ISR changes
@@ -301,29 +308,27 @@ public final class IsrTracker {
     public void proposeJoin(int brokerId) {
         if (isMember(brokerId) || !negotiation.isFree())
             return;
-        BrokerIds joined = policy.withJoiners(registration.isr());
+        BrokerIds joined = policy.withJoiners(registration.isr(), 0);
         if (joined.contains(brokerId))
             propose(joined, "followers have caught up");
     }
 
     /**
-     * Proposes to remove members that lag by {@code replica.lag.time.max.ms}, or else to add followers that had
-     * caught up before they were allowed to join and have nothing more to fetch.
+     * Proposes to remove the members that are overdue without any waiting write, or else to add followers that had caught up
+     * before they were allowed to join and have nothing more to fetch. Called periodically.
      */
     public void checkLag() {
-        lease.isStillStale(registration.isr());
+        lease.refreshStale();
         if (LOG.isDebugEnabled() && local.log().highWatermark() < local.log().logEndOffset())
             logHeldHighWatermark(local.log().highWatermark());
-        if (followers.count() == 0 || !negotiation.isFree())
+        if (negotiation.isFree())
+            policy.reportSlowMembers();
+        removeOverdue(ReplicaProgress.UNKNOWN, context.nowMs());
+        if (!negotiation.isFree())
             return;
-        BrokerIds isr = registration.isr();
-        policy.findSlowMembers(isr, isrCaughtUpMs, context.nowMs());
-        BrokerIds left = isr.size() < 2 ? isr
-                : policy.withoutLaggards(isr, isrCaughtUpMs, minInsync(), context.nowMs());
-        if (left.equals(isr))
-            left = policy.withIdleJoiners(isr);
-        if (!left.equals(isr))
-            propose(left, left.size() < isr.size() ? "members lag" : "followers have caught up");
+        BrokerIds joined = policy.withJoiners(registration.isr(), local.log().logEndOffset());
+        if (!joined.equals(registration.isr()))
+            propose(joined, "followers have caught up");
     }
 
     /** Logs once that records have waited for the same high watermark at two checks. */
@@ -353,24 +358,20 @@ public final class IsrTracker {
         return context.silentBrokers().isAnyIn(registration.isr());
     }
 
-    /**
-     * Proposes to remove members that block a produce request because they do not fetch.
-     *
-     * @param requiredOffset the offset that the request waits for
-     * @param sinceMs when it started to wait
-     */
-    public void removeSilent(long requiredOffset, long sinceMs) {
+    /** Proposes to remove the {@link IsrPolicy#leavers}. */
+    public void removeOverdue(long awaitedOffset, long sinceMs) {
         if (!negotiation.isFree())
             return;
-        BrokerIds left = policy.withoutSilent(registration.isr(), requiredOffset, sinceMs, minInsync(),
-                context.nowMs());
-        if (left.equals(registration.isr()))
+        List<IsrPolicy.Leaver> leavers = policy.leavers(awaitedOffset, sinceMs, registration.isr().size(),
+                minInsync());
+        if (leavers.isEmpty())
             return;
-        propose(left, "writers wait for silent members");
-        for (int i = 0; i < registration.isr().size(); i++) {
-            int member = registration.isr().get(i);
-            if (!left.contains(member))
-                context.silentBrokers().markSilent(member);
+        BrokerIds left = registration.isr();
+        for (IsrPolicy.Leaver leaver : leavers) {
+            left = left.minus(leaver.member().brokerId());
+            if (leaver.why() == IsrPolicy.Overdue.SILENT)
+                context.silentBrokers().markSilent(leaver.member().brokerId());
         }
+        propose(left, "members are overdue (" + leavers + ")");
     }
 }

@@ -1,7 +1,7 @@
 package io.tidemark.replication.isr;
 
-import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.replication.metadata.ClusterMetadata;
+import java.util.Arrays;
 import org.apache.kafka.common.TopicIdPartition;
 
 /**
@@ -16,112 +16,103 @@ import org.apache.kafka.common.TopicIdPartition;
  * </ul>
  * Owned by the shard; ends with the leader epoch.
  */
-final class LeaderLease {
+public final class LeaderLease {
     private final IsrContext context;
     private final TopicIdPartition partition;
     private final Followers followers;
     private final IsrNegotiation negotiation;
-    private boolean isStale;
+    private final IsrPolicy policy;
+
+    /** Invariant: the cluster's metadata has been told this value. */
+    private boolean wasFoundStale;
 
     LeaderLease(IsrContext context, TopicIdPartition partition, Followers followers,
-            IsrNegotiation negotiation) {
+            IsrNegotiation negotiation, IsrPolicy policy) {
         this.context = context;
         this.partition = partition;
         this.followers = followers;
         this.negotiation = negotiation;
+        this.policy = policy;
     }
 
     /** @param isUnderMinIsr whether a replica outside the ISR may be elected */
-    boolean isHeld(BrokerIds isr, boolean isUnderMinIsr) {
-        return context.cluster().holdsLease(partition) || (!isUnderMinIsr && haveAllConfirmed(isr));
+    boolean isHeld(boolean isUnderMinIsr) {
+        return context.cluster().holdsLease(partition) || (!isUnderMinIsr && haveAllConfirmed());
     }
 
     /** With a short session, a leader that is cut off is replaced before the quick lag is over. */
-    private boolean haveAllConfirmed(BrokerIds isr) {
+    private boolean haveAllConfirmed() {
         long sinceMs = context.nowMs() - Math.min(context.limits().quickLagMs(), context.cluster().leaseMs());
-        for (int i = 0; i < followers.count(); i++) {
-            ReplicaProgress each = followers.get(i);
-            if (isr.contains(each.brokerId()) && each.confirmedMs() <= sinceMs)
+        for (ReplicaProgress member : followers.members()) {
+            if (member.confirmedMs() <= sinceMs)
                 return false;
         }
         return true;
     }
 
-    /**
-     * Evaluates the state for a write, and returns whether the leader is stale. A mistake fails requests after their
-     * append, so a member that is merely busy is no reason.
-     *
-     * @param sinceMs when all members last had everything
-     */
-    boolean checkStale(BrokerIds isr, long sinceMs) {
-        if (!isStale && isIsolated(isr) && !areAllBusy(isr, sinceMs))
-            setStale(true);
-        return isStillStale(isr);
+    /** Returns whether {@link #detectStale} has found the leader stale, and it is still isolated. */
+    public boolean isStale() {
+        return wasFoundStale && isIsolated();
     }
 
-    /** Evaluates the state again if the leader was stale, and returns whether it still is. */
-    boolean isStillStale(BrokerIds isr) {
-        if (isStale && !isIsolated(isr))
-            setStale(false);
-        return isStale;
+    /**
+     * Called for a write that cannot be answered now. A mistake fails requests after their append, so a member that is
+     * merely busy is no reason to become stale.
+     */
+    public void detectStale() {
+        setStale(isIsolated() && (wasFoundStale || !areAllBusy()));
+    }
+
+    /** Ends the stale state if the controllers or the members are back. */
+    public void refreshStale() {
+        setStale(isStale());
     }
 
     /** Returns whether any member still copies the log. One that has all of it does not repeat its position. */
-    boolean isFollowed(BrokerIds isr, long logEndOffset) {
-        long beforeMs = context.nowMs() - context.limits().quickLagMs();
-        for (int i = 0; i < followers.count(); i++) {
-            ReplicaProgress each = followers.get(i);
-            boolean isIdle = each.logEndOffset() == logEndOffset
-                    && context.cluster().isFollowedBy(each.brokerId());
-            if (isr.contains(each.brokerId()) && (isIdle || each.lastSeenMs() > beforeMs))
-                return true;
-        }
-        return false;
+    public boolean isFollowed(long logEndOffset) {
+        return Arrays.stream(followers.members()).anyMatch(member -> hasJustFetched(member)
+                || (member.logEndOffset() == logEndOffset && context.cluster().isFollowedBy(member.brokerId())));
     }
 
     /** Called when the replica no longer leads. */
     void end() {
-        if (isStale)
-            setStale(false);
+        setStale(false);
     }
 
-    private void setStale(boolean newIsStale) {
-        isStale = newIsStale;
-        context.cluster().reportStaleLeader(partition, newIsStale);
+    private void setStale(boolean isStale) {
+        if (isStale == wasFoundStale)
+            return;
+        wasFoundStale = isStale;
+        context.cluster().reportStaleLeader(partition, isStale);
     }
 
     /**
      * The broker on the active controller's node still gets responses from that controller, but none to a proposal. It
      * proposes only after a member has been silent for the quick lag.
      */
-    private boolean isIsolated(BrokerIds isr) {
+    private boolean isIsolated() {
         ClusterMetadata cluster = context.cluster();
-        if (cluster.holdsLease(partition) || !isAnySilent(isr))
+        if (cluster.holdsLease(partition) || haveAllJustFetched())
             return false;
         long replacedAfterMs = cluster.replacedAfterMs(partition);
         return !cluster.haveControllersAnsweredSince(context.nowMs() - replacedAfterMs)
                 || negotiation.isUnsettledFor(replacedAfterMs - context.limits().quickLagMs());
     }
 
-    private boolean areAllBusy(BrokerIds isr, long sinceMs) {
-        long nowMs = context.nowMs();
-        for (int i = 0; i < followers.count(); i++) {
-            ReplicaProgress each = followers.get(i);
-            long silentMs = nowMs - Math.max(each.lastSeenMs(), sinceMs);
-            if (isr.contains(each.brokerId()) && !context.transfers().isReceiving(each.brokerId(), nowMs)
-                    && silentMs >= context.silence().allowedMs(each, false, nowMs))
+    private boolean areAllBusy() {
+        return Arrays.stream(followers.members())
+                .allMatch(member -> policy.mayBeBusy(member, policy.isrCaughtUpMs(), context.nowMs()));
+    }
+
+    private boolean haveAllJustFetched() {
+        for (ReplicaProgress member : followers.members()) {
+            if (!hasJustFetched(member))
                 return false;
         }
         return true;
     }
 
-    private boolean isAnySilent(BrokerIds isr) {
-        long beforeMs = context.nowMs() - context.limits().quickLagMs();
-        for (int i = 0; i < followers.count(); i++) {
-            ReplicaProgress each = followers.get(i);
-            if (isr.contains(each.brokerId()) && each.lastSeenMs() <= beforeMs)
-                return true;
-        }
-        return false;
+    private boolean hasJustFetched(ReplicaProgress member) {
+        return member.lastSeenMs() > context.nowMs() - context.limits().quickLagMs();
     }
 }

@@ -12,14 +12,17 @@ final class ReplicaProgress {
     private final int brokerId;
     private final CopySpeed speed = new CopySpeed();
     private final EarlierLogEnds earlierEnds = new EarlierLogEnds();
+    /** Invariant: it never falls, so a late fetch of an earlier process changes nothing. */
     private long brokerEpoch = IsrMember.ANY_EPOCH;
     private long logStartOffset = UNKNOWN;
+    /** Invariant: it is not above the leader's. It may fall, since fetches on two connections can overtake each other. */
     private long logEndOffset = UNKNOWN;
     private long lastFetchMs;
     private long leaderEndAtLastFetch = UNKNOWN;
     private long lastCaughtUpMs;
     private long lastSeenMs;
     private long lastAdvanceMs;
+    /** Invariant: it is a time of sending, never one of arrival, so that a pause of the leader gives no lease. */
     private long confirmedMs = Long.MIN_VALUE;
 
     /** The time between its last two fetches, if it copied all that the leader had at the first of them. */
@@ -112,9 +115,9 @@ final class ReplicaProgress {
         return true;
     }
 
-    /** Returns whether it is at the leader's log end offset, or was caught up within the last {@code maxLagMs}. */
-    boolean isCaughtUp(long leaderEndOffset, long nowMs, long maxLagMs) {
-        return logEndOffset == leaderEndOffset || wasCaughtUp(nowMs, maxLagMs);
+    /** Returns whether a consumer can fetch from this offset there. */
+    boolean has(long fetchOffset) {
+        return logEndOffset != UNKNOWN && logStartOffset <= fetchOffset && fetchOffset <= logEndOffset;
     }
 
     /** Returns whether it was caught up within the last {@code maxLagMs}. */

@@ -4,12 +4,12 @@
  *
  * <p><b>Structure.</b> {@link io.tidemark.replication.isr.IsrTracker} is the entry point, one for each leader epoch.
  * Fetches update the {@code ReplicaProgress} of the {@code Followers}. From that, {@code IsrPolicy} computes which
- * replicas belong into the ISR, {@code IsrNegotiation} proposes the change to the controllers, and
- * {@code HighWatermark} advances over what the maximal ISR has. {@code LeaderLease} detects that the leader is
- * cut off, and {@code ReadReplicaSelector} finds a follower for a consumer. The leaders of a shard share an {@link
- * io.tidemark.replication.isr.IsrContext} with its {@code SilentBrokers}. No request waits or is answered here.
+ * replicas belong into the ISR, and {@code IsrNegotiation} proposes the change to the controllers. The
+ * {@link io.tidemark.replication.isr.LeaderLease} detects that the leader is cut off. What concerns a follower's whole broker
+ * is in the {@link io.tidemark.replication.isr.IsrContext}: {@code SilentBrokers} for the shard, and {@code FollowerLinks}
+ * for the node. No request waits or is answered here.
  *
- * <p><b>Threads.</b> Everything is owned by the partition's shard.
+ * <p><b>Threads.</b> Everything but {@code FollowerLinks} is owned by the partition's shard.
  */
 @NullMarked
 package io.tidemark.replication.isr;

@@ -40,6 +40,8 @@ final class Follower implements PartitionRole {
     private final LocalReplica local;
     private final PendingFetches pendingFetches;
     private final LogTrimming trimming;
+
+    /** Invariant: the leader epoch stays the same, the partition epoch rises, and this broker is not the leader. */
     private PartitionRegistration registration;
 
     /** The high watermark that the leader reported last in this epoch. */
@@ -70,6 +72,8 @@ final class Follower implements PartitionRole {
     }
 
     void update(PartitionRegistration later) {
+        if (later.leaderEpoch() != leaderEpoch() || !later.isLaterThan(registration) || later.isLedBy(brokerId))
+            throw local.fault("follows by " + registration + ", and was updated to " + later);
         registration = later;
     }
 
@@ -89,7 +93,10 @@ final class Follower implements PartitionRole {
                 : local.log().logEndOffset() < leaderHighWatermark;
     }
 
-    /** Returns with whom it takes turns at a slow disk: its topic if writers wait for it, in the ISR or to complete that. */
+    /**
+     * A slow disk is shared equally among writers. A follower that producers wait for, because it is in the ISR or the ISR
+     * is too small, gets its topic's share. All other followers share one.
+     */
     Object diskWriter() {
         boolean isAwaited = registration.isr().contains(brokerId)
                 || registration.isr().size() < local.minInsyncReplicas(registration.replicas().size());
@@ -216,7 +223,7 @@ final class Follower implements PartitionRole {
                     registration.leader(), leaderStartOffset, leader);
         if (leader.endOffset() < leaderStartOffset)
             return restartAt(leaderStartOffset);
-        long cut = EpochTruncation.truncationOffset(local.log(), leader);
+        long cut = truncationOffset(local.log(), leader);
         if (cut < local.log().highWatermark()) {
             LOG.warn(
                     "Truncating {} to offset {}, below its high watermark {}: leader {} of epoch {} reports"
@@ -225,6 +232,21 @@ final class Follower implements PartitionRole {
                     registration.leaderEpoch(), leader.leaderEpoch(), leader.endOffset());
         }
         return new FollowerStep.TruncateTo(cut);
+    }
+
+    /**
+     * The leader has returned its greatest epoch that is not above that of this log's last record, and where it ends. If this
+     * log has that epoch too, both agree up to the smaller end. If not, they agree at most up to the end of its next smaller
+     * epoch, which the leader checks in the next round. So each round removes at least one batch, and none that the leader
+     * has (KIP-101, KIP-279, KIP-320, KIP-595).
+     */
+    private static long truncationOffset(PartitionLog log, EpochEndOffset leader) {
+        EpochEndOffset own = log.endOffsetForEpoch(leader.leaderEpoch());
+        if (own.equals(EpochEndOffset.UNDEFINED))
+            return Math.min(leader.endOffset(), log.logEndOffset());
+        long end = own.leaderEpoch() == leader.leaderEpoch() ? Math.min(own.endOffset(), leader.endOffset())
+                : own.endOffset();
+        return Math.min(end, log.logEndOffset());
     }
 
     /** Restarts the log only if it ends before the leader's log starts: only then do the two have nothing in common. */

@@ -31,9 +31,12 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     private final LocalReplica local;
     private final ReplicaThrottle throttle;
     private final PendingFetches fetches;
+    /** Invariant: a request leaves it with success only if it is committed, or has acks=1 and the lease holds. */
     private final PendingProduces produces;
-    private final LeaderDeletes deletes;
+    private final PendingDeletes deletes;
+    private final LogTrimming trimming;
     private final WriteGate gate;
+    /** The log end offset when it began. Invariant: the log never ends earlier while it leads. */
     private final long epochStartOffset;
     private final IsrTracker isr;
     private final FollowerReads followerReads;
@@ -60,7 +63,9 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         this.throttle = traffic.throttle();
         this.fetches = pending.fetches();
         this.produces = pending.produces();
+        this.deletes = pending.deletes();
         this.gate = pending.gate();
+        this.trimming = trimming;
         this.epochStartOffset = local.log().logEndOffset();
         this.isr = new IsrTracker(context.isr(), local, registration, epochStartOffset, this);
         this.followerReads = new FollowerReads(local, isr, fetches);
@@ -70,7 +75,6 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         this.features = List.of(tiering, mirror);
         this.timer = new LeaderTimer(context, this::onTimer);
         this.appends = new LeaderAppends(context, local, traffic, isr, tiering, pending, timer);
-        this.deletes = new LeaderDeletes(context, local, trimming, isr, tiering, pending.deletes(), timer);
     }
 
     /** Starts to lead: flushes if needed, and continues with the pending requests. */
@@ -124,7 +128,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     /** Returns whether the high watermark advances when the followers fetch. */
     boolean isCommitting() {
-        return !isr.isUnderMinIsr() && !isr.isStillStale();
+        return !isr.isUnderMinIsr() && !isr.lease().isStale();
     }
 
     boolean isAwaitingTransfers() {
@@ -198,7 +202,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     void endTurn() {
         appends.write();
         if (isr.hasSilentMember())
-            checkSilentFollowers();
+            checkAwaitedMembers();
         local.flushIfDue();
         if (!advanceHighWatermark())
             fetches.wake();
@@ -210,7 +214,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         advanceHighWatermark();
         if (!local.log().config().acceptance().requiresAllAcks())
             appends.completeLocal();
-        deletes.check();
+        completeDeletes();
     }
 
     /** Returns whether the high watermark could advance; then it completes the requests that waited for it. */
@@ -218,7 +222,11 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         long before = local.log().highWatermark();
         if (before < committedOffset && !isEnding)
             throw local.fault("has lowered its high watermark from " + committedOffset + " to " + before);
-        if (local.log().isOffline() || !isr.advanceHighWatermark())
+        if (local.log().isOffline())
+            return false;
+        if (local.log().logEndOffset() < epochStartOffset && !isEnding)
+            throw local.fault("has lost records from before its epoch, which began at " + epochStartOffset);
+        if (!isr.advanceHighWatermark())
             return false;
         long highWatermark = local.log().highWatermark();
         committedOffset = highWatermark;
@@ -279,7 +287,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         long before = local.log().highWatermark();
         advanceHighWatermark();
         isr.proposeJoin(reader.brokerId());
-        deletes.check();
+        completeDeletes();
         return local.log().highWatermark() == before ? read
                 : read.withHighWatermark(local.log().highWatermark(), local.log().lastStableOffset());
     }
@@ -343,9 +351,39 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     // ---- deleting records
 
-    /** As {@link LeaderDeletes#delete}. */
+    /**
+     * Deletes the records below {@code offset}, or with -1 below the high watermark. The request completes when all replicas
+     * that are alive or could lead have done the same.
+     *
+     * @return the error if the request was refused, or {@link Errors#NONE}
+     */
     Errors delete(long offset, int timeoutMs, DeleteListener listener) {
-        return deletes.delete(offset, timeoutMs, listener);
+        if (registration().isReadOnly())
+            return Errors.POLICY_VIOLATION;
+        long start = offset == -1 ? local.log().highWatermark() : offset;
+        if (start < 0 || start > local.log().highWatermark())
+            return Errors.OFFSET_OUT_OF_RANGE;
+        if (deletes.size() >= context.limits().maxWaitingDeletes())
+            return Errors.REQUEST_TIMED_OUT;
+        tiering.deleteBelow(start, () -> {
+            trimming.deleteBelow(start);
+            completeDeletes();
+        });
+        deletes.add(start, context.nowMs() + Math.max(0, timeoutMs), listener);
+        completeDeletes();
+        timer.fireBy(deletes.earliestDeadlineMs());
+        return Errors.NONE;
+    }
+
+    private void completeDeletes() {
+        if (deletes.size() > 0)
+            deletes.complete(lowWatermark());
+    }
+
+    /** Returns the lowest durable log start offset of all replicas that are alive or could become leader. */
+    private long lowWatermark() {
+        long own = Math.min(local.log().durableLogStartOffset(), tiering.logStartOffset());
+        return Math.min(own, isr.minLogStartOffset());
     }
 
     // ---- timed checks
@@ -355,7 +393,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         if (wasStalled)
             isr.stalled();
         advanceHighWatermark();
-        deletes.check();
+        completeDeletes();
         isr.checkLag();
         recheckGate();
     }
@@ -366,38 +404,39 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     }
 
     @Override
-    public void checkSilentFollowers() {
+    public void checkAwaitedMembers() {
         followerReads.excuseWaiting();
         if (produces.oldestSinceMs() != PendingProduces.NEVER)
-            removeSilent(produces.oldestRequiredOffset(), produces.oldestSinceMs());
+            removeOverdue(produces.oldestRequiredOffset(), produces.oldestSinceMs());
         else if (gate.isHolding() && local.log().highWatermark() < local.log().logEndOffset())
-            removeSilent(local.log().highWatermark() + 1, gate.progressMs());
+            removeOverdue(local.log().highWatermark() + 1, gate.progressMs());
     }
 
-    private void removeSilent(long requiredOffset, long sinceMs) {
-        isr.removeSilent(requiredOffset, ownSync.silenceBeginMs(requiredOffset, sinceMs, context.nowMs()));
+    private void removeOverdue(long requiredOffset, long sinceMs) {
+        isr.removeOverdue(requiredOffset, ownSync.silenceBeginMs(requiredOffset, sinceMs, context.nowMs()));
     }
 
     private void onTimer(long lateMs) {
-        boolean isPause = lateMs > context.limits().quickLagMs() / STALL_DIVISOR;
-        if (isPause)
+        if (lateMs > context.limits().quickLagMs() / STALL_DIVISOR)
             isr.stalled();
-        isr.timerFired(lateMs, isPause);
         appends.completeLocal();
         produces.expire(context.nowMs());
-        deletes.expire();
+        deletes.expire(context.nowMs(), lowWatermark());
         // A follower that was about to join and stopped fetching no longer holds the high watermark back.
         advanceHighWatermark();
-        checkSilentFollowers();
-        if ((!produces.isEmpty() || gate.isHolding()) && isr.checkStale())
-            sendWritersAway();
+        checkAwaitedMembers();
+        if (!produces.isEmpty() || gate.isHolding())
+            sendWritersAwayIfStale();
         gate.recheck();
         setTimer();
     }
 
     /** A batch that a follower copies will probably be committed, so it keeps waiting unless it is safe to retry. */
-    private void sendWritersAway() {
-        boolean isFollowed = isr.isFollowed();
+    private void sendWritersAwayIfStale() {
+        isr.lease().detectStale();
+        if (!isr.lease().isStale())
+            return;
+        boolean isFollowed = isr.lease().isFollowed(local.log().logEndOffset());
         produces.failIf(each -> !isFollowed || each.isSafeToRetry(), Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
@@ -406,7 +445,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             watchHeldWrites();
         if (!produces.isEmpty())
             timer.fireBy(Math.min(nextCheckMs(), produces.earliestDeadlineMs()));
-        deletes.setTimer();
+        timer.fireBy(deletes.earliestDeadlineMs());
     }
 
     private long nextCheckMs() {

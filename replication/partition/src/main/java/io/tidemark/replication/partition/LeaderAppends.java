@@ -61,7 +61,7 @@ final class LeaderAppends {
             request.refuse(early);
             return;
         }
-        Errors error = admit(request);
+        Errors error = checkBeforeAppend(request);
         if (error != Errors.NONE) {
             refuse(request, error);
             return;
@@ -132,13 +132,18 @@ final class LeaderAppends {
         gate.appended(bytes);
     }
 
-    /** Checks before the append: a refused batch is not in the log, so its producer can safely retry it. */
-    private Errors admit(ProduceRequest request) {
+    /** A batch that is refused here is not in the log, so its producer can safely retry it. */
+    private Errors checkBeforeAppend(ProduceRequest request) {
         boolean requiresCommit = request.acks() == ProduceRequest.ALL;
         boolean isClient = request.origin() == AppendOrigin.CLIENT;
         boolean needsFollowers = requiresCommit || (isClient && !isr.holdsLease());
         if (needsFollowers) {
-            if (requiresCommit ? isr.isStillStale() : isr.checkStale())
+            // A write with acks=0 never waits, so no timer would detect a stale leader for it.
+            if (requiresCommit)
+                isr.lease().refreshStale();
+            else
+                isr.lease().detectStale();
+            if (isr.lease().isStale())
                 return Errors.NOT_LEADER_OR_FOLLOWER;
             if (requiresCommit && isr.isUnderMinIsr())
                 return Errors.NOT_ENOUGH_REPLICAS;

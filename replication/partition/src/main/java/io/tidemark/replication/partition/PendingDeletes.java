@@ -25,8 +25,6 @@ final class PendingDeletes {
     }
 
     void complete(long lowWatermark) {
-        if (waiting.isEmpty())
-            return;
         answer(each -> each.offset <= lowWatermark, Errors.NONE, lowWatermark);
     }
 

@@ -4,7 +4,7 @@ import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.isr.IsrContext;
-import io.tidemark.replication.isr.SlowBrokers;
+import io.tidemark.replication.isr.FollowerLinks;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.IsrProposer;
 import io.tidemark.replication.repair.DamageListener;
@@ -54,9 +54,9 @@ public record ReplicaContext(int brokerId, Shard shard, Clock clock, Executor io
     }
 
     /** Returns this context with the state that all shards of the broker share. */
-    public ReplicaContext with(SlowBrokers slowBrokers) {
+    public ReplicaContext with(FollowerLinks links) {
         return new ReplicaContext(brokerId, shard, clock, io, faults, proposer, cluster, fetches, limits,
-                throttles, turnWrites, isr.with(slowBrokers), jobs, repairs, traffic,
+                throttles, turnWrites, isr.with(links), jobs, repairs, traffic,
                 tier);
     }
 

@@ -7,7 +7,6 @@ package io.tidemark.replication.replica;
  *     leaves the ISR
  * @param quickLagMs a follower that has not fetched for this long, while a produce request with acks=all waits for
  *     it, is removed from the ISR if enough members remain
- * @param warmUpMs for how long after a shard's first writers have waited its followers count as busy
  * @param isrRetryMs how long a leader waits before it repeats an ISR proposal that was refused or had no response
  * @param ioRetryMs how long a replica waits before it submits work again that the I/O threads have rejected
  * @param maxWaitingProduces the maximum of pending produce requests per partition; further ones are refused
@@ -17,13 +16,11 @@ package io.tidemark.replication.replica;
  *     flush by {@code flush.ms}; 1 flushes them exactly when they are due
  * @param shards the number of the node's shards, which share its links to the followers
  */
-public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long warmUpMs, long isrRetryMs,
+public record ReplicationLimits(long replicaLagTimeMaxMs, long quickLagMs, long isrRetryMs,
         long ioRetryMs, int maxWaitingProduces, int maxWaitingFetches, int maxWaitingDeletes,
-        long flushCheckMs,
-        int shards) {
+        long flushCheckMs, int shards) {
 
-    public static final ReplicationLimits DEFAULT = new ReplicationLimits(10_000, 500, 5_000, 100, 20,
-            10_000,
+    public static final ReplicationLimits DEFAULT = new ReplicationLimits(10_000, 500, 100, 20, 10_000,
             10_000, 100, 1, 1);
 
     /** Clients' timeouts do not grow with the lag time, so a longer one than this does not widen the window. */

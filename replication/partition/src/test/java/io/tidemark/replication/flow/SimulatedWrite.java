@@ -26,10 +26,10 @@ public record SimulatedWrite(Partition partition, ProduceRequest request, Boolea
         this(partition, request, isDisconnected, connection, Long.MAX_VALUE / 2);
     }
 
-    /** Returns the same write with the Produce API's deadline: three quarters of its timeout. */
+    /** Returns the same write with a deadline of half of its timeout. */
     public SimulatedWrite arrivedAt(long nowMs) {
         return new SimulatedWrite(partition, request, isDisconnected, connection,
-                request.acks() == 0 ? deadlineMs : nowMs + request.timeoutMs() - request.timeoutMs() / 4);
+                request.acks() == 0 ? deadlineMs : nowMs + request.timeoutMs() / 2);
     }
 
     /**

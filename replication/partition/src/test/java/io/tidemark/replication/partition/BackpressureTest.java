@@ -80,7 +80,7 @@ class BackpressureTest {
         }
         assertThat(view().isActive()).isTrue();
         assertThat(view().heaviestWriter()).isEqualTo("loader");
-        assertThat(view().heldMs()).isEqualTo(400);
+        assertThat(view().heldMsByCause()).isEqualTo(Map.of(WaitCause.IN_DOUBT, 400L));
     }
 
     @Test

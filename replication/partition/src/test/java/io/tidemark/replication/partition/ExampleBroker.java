@@ -24,7 +24,7 @@ import org.apache.kafka.common.TopicIdPartition;
 /** A broker of an {@link ExampleCluster}: one replica on a simulated disk, and the last image that it has received. */
 final class ExampleBroker implements ClusterMetadata {
     /** The defaults, without the additional time for followers of a cluster that has just started. */
-    private static final ReplicationLimits LIMITS = new ReplicationLimits(10_000, 500, 0, 100, 20, 100, 100,
+    private static final ReplicationLimits LIMITS = new ReplicationLimits(10_000, 500, 100, 20, 100, 100,
             100, 1, 1);
 
     final int id;

@@ -101,7 +101,7 @@ class IdlePartitionTest {
         ReplicaContext of = it.context();
         ReplicaContext every5s = new ReplicaContext(of.brokerId(), of.shard(), of.clock(), of.io(),
                 of.faults(), of.proposer(), of.cluster(), of.fetches(),
-                new ReplicationLimits(10_000, 500, 0, 100, 20, 4, 2, 2, 5_000, 1), of.throttles());
+                new ReplicationLimits(10_000, 500, 100, 20, 4, 2, 2, 5_000, 1), of.throttles());
         it.passMs(5_100 - it.nowMs() % 5_000);
         assertThat(every5s.jobs().untilFlushCheckMs(1)).isEqualTo(4_900);
         assertThat(every5s.jobs().untilFlushCheckMs(4_901)).isEqualTo(9_900);

@@ -10,6 +10,8 @@ import io.tidemark.replication.request.PartitionFetch;
 import io.tidemark.replication.request.ProduceRequest;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the ISR keeps followers that are busy, and loses those that are slow. */
 class IsrUnderLoadTest {
@@ -134,29 +136,26 @@ class IsrUnderLoadTest {
         it.lead(0, 1, 2, 3);
         new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
         it.followerFetches(2, 1, 0);
-        assertBroker3LeavesAfter(2_500, () -> {});
+        assertBroker3LeavesAfter(2_500);
     }
 
-    @Test
-    void followerThatFetchesOtherPartitionsHasMoreTime() {
-        Partition other = it.openAnother(1);
+    @ParameterizedTest
+    @CsvSource({"0, 500", "4000, 4500", "7500, 8000"})
+    void silentFollowerHasTheQuickLagAndTheAllowanceOfTheNode(int allowanceMs, int leavesAfterMs) {
+        it.allowanceMs = allowanceMs;
         it.lead(1, 1, 2, 3);
         new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
         it.followerFetches(2, 1, 1);
-        assertBroker3LeavesAfter(2_500, () -> other.fetch(
-                new PartitionFetch(new FetchReader.Follower(3, 30, 0, FetchReader.Follower.ALL_VERIFIED), 0,
-                        1, PartitionFetch.NO_EPOCH, MIB),
-                true));
+        assertBroker3LeavesAfter(leavesAfterMs);
     }
 
     @Test
-    void followerHasMoreTimeWhileTheOtherIsSlowToo() {
-        it.lead(1, 1, 2, 3);
+    void followerHasThatTimeUntilItReportsTheFirstRecord() {
+        it.lead(0, 1, 2, 3);
+        it.followerFetches(3, 0, 0);
         new TestWrite(it.partition, ProduceRequest.ALL, 10).admit(it);
-        it.run(() -> it.partition.sentToFollower(2, 0, 100, 100, MIB));
-        it.passMs(200);
-        it.followerFetches(2, 1, 1);
-        assertBroker3LeavesAfter(1_400, () -> {});
+        it.followerFetches(2, 1, 0);
+        assertBroker3LeavesAfter(2_500);
     }
 
     @Test
@@ -178,13 +177,12 @@ class IsrUnderLoadTest {
             new TestWrite(it.partition, ProduceRequest.ALL, 1_000_000).admit(it);
         it.followerFetches(2, it.log.logEndOffset(), 1);
         it.run(() -> it.partition.sentToFollower(3, 0, MIB, MIB, MIB));
-        assertBroker3LeavesAfter(8_000, () -> {});
+        assertBroker3LeavesAfter(8_000);
     }
 
-    private void assertBroker3LeavesAfter(int ms, Runnable meanwhile) {
+    private void assertBroker3LeavesAfter(int ms) {
         for (int passed = 0; passed < ms; passed += 100) {
             assertThat(it.proposed).isEmpty();
-            it.run(meanwhile);
             it.passMs(100);
         }
         assertThat(it.proposed.element().brokers()).containsExactly(1, 2);
@@ -219,6 +217,23 @@ class IsrUnderLoadTest {
         for (int i = 0; i < 10; i++)
             it.followerFetches(2, it.log.logEndOffset(), 1);
         it.followerFetches(3, it.log.logEndOffset(), 1);
+        assertThat(it.proposed).isEmpty();
+    }
+
+    /** Its small responses queue behind those of other lanes, and bring it as far as the other's large ones. */
+    @Test
+    void followerThatSeemsSlowButLagsNoMoreThanAnotherStays() {
+        it.lead(1, 1, 2, 3);
+        for (int i = 0; i < 100; i++)
+            new TestWrite(it.partition, ProduceRequest.ALL, 1_000_000).admit(it);
+        for (int offset = 1; offset <= 15_000 / 400; offset++) {
+            it.run(() -> it.partition.sentToFollower(2, 0, MIB, MIB, MIB));
+            it.run(() -> it.partition.sentToFollower(3, 0, MIB / 8, MIB / 8, MIB));
+            it.passMs(400);
+            it.followerFetches(2, offset, 1);
+            it.followerFetches(3, offset, 1);
+            sweep();
+        }
         assertThat(it.proposed).isEmpty();
     }
 

@@ -183,7 +183,7 @@ public final class OneReplica implements ClusterMetadata, IsrProposer, FetchSche
 
     private ReplicaContext newContext() {
         Executor io = process.pool("io", 1, MAX_IO_TASKS - 1, 0);
-        ReplicationLimits limits = new ReplicationLimits(10_000, 500, 0, 100, 20, maxWaitingProduces, 2, 2, 1,
+        ReplicationLimits limits = new ReplicationLimits(10_000, 500, 100, 20, maxWaitingProduces, 2, 2, 1,
                 1);
         return extension.apply(this,
                 new ReplicaContext(SELF, shard, scheduler.clock(), io, new FailingFaultHandler(),

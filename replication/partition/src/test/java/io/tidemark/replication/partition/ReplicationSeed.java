@@ -29,7 +29,7 @@ record ReplicationSeed(long seed, int brokers, int minInsync, boolean flushAll, 
                 .with(flushAll ? Flushing.ALWAYS : Flushing.NEVER);
         int[] delays = {0, 2, 10, 60};
         ReplicationLimits limits = new ReplicationLimits(400 + random.nextInt(800), 60 + random.nextInt(100),
-                0, 20, 5, 50, 20, 5, 1, 1);
+                20, 5, 50, 20, 5, 1, 1);
         return new ReplicationSeed(seed, brokers, 1 + random.nextInt(brokers / 2 + 1), flushAll,
                 2000 + random.nextInt(4000), delays[random.nextInt(delays.length)], log, limits,
                 new LinkLatency(0, 1_000L * (1 + random.nextInt(random.oneIn(3) ? 40 : 6)), 200, 2_000_000));

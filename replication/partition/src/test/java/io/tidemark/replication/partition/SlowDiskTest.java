@@ -33,7 +33,6 @@ class SlowDiskTest implements DirectoryWrites {
     private double bytesPerMs = Double.POSITIVE_INFINITY;
     private long stalledMs;
     private boolean isOverfull;
-    private boolean isUnderHeavyLoad;
 
     @Override
     public long stalledMs() {
@@ -43,11 +42,6 @@ class SlowDiskTest implements DirectoryWrites {
     @Override
     public boolean isOverfull() {
         return isOverfull;
-    }
-
-    @Override
-    public boolean isUnderHeavyLoad() {
-        return isUnderHeavyLoad;
     }
 
     @Override
@@ -188,20 +182,6 @@ class SlowDiskTest implements DirectoryWrites {
         assertThat(it.produce(acks).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
-    @Test
-    void lateTimerGivesASilentFollowerMoreTime() {
-        it.lead(2, 1, 2);
-        it.followerFetches(2, 0, 2);
-        new TestWrite(it.partition, ProduceRequest.ALL, 100).admit(it);
-        it.shard.pause();
-        it.passMs(540);
-        it.shard.resume();
-        it.passMs(800);
-        assertThat(it.proposed).isEmpty();
-        it.passMs(300);
-        assertThat(it.proposed).hasSize(1);
-    }
-
     /** Old versions of librdkafka send no leader epoch, so only an error makes them look for the new leader. */
     @Test
     void formerLeaderSendsConsumersAwayWhileItsDiskHangs() {
@@ -211,17 +191,5 @@ class SlowDiskTest implements DirectoryWrites {
         assertThat(it.consumerFetches(0, false).error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         stalledMs = 0;
         assertThat(it.consumerFetches(0, false).error()).isEqualTo(Errors.NONE);
-    }
-
-    @Test
-    void heavyLoadOfOtherPartitionsGivesASilentFollowerMoreTime() {
-        isUnderHeavyLoad = true;
-        it.lead(2, 1, 2);
-        it.followerFetches(2, 0, 2);
-        new TestWrite(it.partition, ProduceRequest.ALL, 100).admit(it);
-        it.passMs(2_400);
-        assertThat(it.proposed).isEmpty();
-        it.passMs(300);
-        assertThat(it.proposed).hasSize(1);
     }
 }

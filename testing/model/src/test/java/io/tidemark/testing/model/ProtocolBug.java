@@ -66,7 +66,7 @@ enum ProtocolBug {
             "replication.directory.BrokerEpochMarker",
             Map.of(" || !text.endsWith(\" \" + bootId)", "",
                     "if (text.contains(MOUNT) && !isSameMount(text, disk, logDirectory))", "if (false)")),
-    PROPOSED_MEMBER_NOT_AWAITED(optedOut(1).then(LAG), "replication.isr.HighWatermark",
+    PROPOSED_MEMBER_NOT_AWAITED(optedOut(1).then(LAG), "replication.isr.IsrTracker",
             Map.of(" || negotiation.mayContain(follower.brokerId())", "")),
     REFUSAL_SETTLES_LATE_PROPOSAL(optedOut(1).then(LAG).then(LATE_PROPOSAL).then(FENCING),
             "replication.isr.IsrNegotiation",

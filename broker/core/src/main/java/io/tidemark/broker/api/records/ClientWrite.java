@@ -115,6 +115,11 @@ final class ClientWrite implements IncomingWrite, WaitingWrites.Write {
     }
 
     @Override
+    public long backlogDeadlineMs() {
+        return append.backlogDeadlineMs();
+    }
+
+    @Override
     public Object connection() {
         return request.connection();
     }

@@ -26,9 +26,6 @@ final class PartitionAppend implements ProduceListener {
             -1, -1, -1);
     private static final long NO_LOG_START = -1;
 
-    /** The time to copy a full window, with a margin. It is kept free for a batch that a retry would duplicate. */
-    private static final int REPLICATION_RESERVE_MS = 4_000;
-
     private final ProduceRequestState request;
     private final int index;
     private final @Nullable TopicIdPartition target;
@@ -112,9 +109,12 @@ final class PartitionAppend implements ProduceListener {
         return request.deadlineMs();
     }
 
-    /** As {@link ProduceRequestState#appendDeadlineMs}. */
     long appendDeadlineMs() {
-        return request.appendDeadlineMs(risksDuplicate() ? REPLICATION_RESERVE_MS : 0);
+        return request.appendDeadlineMs();
+    }
+
+    long backlogDeadlineMs() {
+        return request.backlogDeadlineMs();
     }
 
     ClientConnection connection() {

@@ -53,8 +53,8 @@ final class ProduceRequestState {
     private static final long NO_LOG_START = -1;
     /** The timeout of a request with acks=0. Its client does not wait for a response, and would not send it again. */
     static final int TIMEOUT_WITHOUT_ACKS_MS = 300_000;
-    /** The least part of a timeout that is kept for the time before the append, and for the time after it. */
-    private static final int LEAST_PART_ONE_IN = 4;
+    /** A full window can take four seconds on a slow link. Half of a shorter timeout than this would not cover that. */
+    private static final int SHORT_TIMEOUT_MS = 8_000;
 
     /** One topic of the request, with its appends in the request's order. */
     private record TopicAppends(TopicProduceData topic, List<PartitionAppend> writes) {}
@@ -126,14 +126,18 @@ final class ProduceRequestState {
         return arrivedMs + timeoutMs();
     }
 
-    /**
-     * Returns until when a batch may wait for its append.
-     *
-     * @param reserveMs how much should be left after the append
-     */
-    long appendDeadlineMs(int reserveMs) {
-        int partMs = timeoutMs() / LEAST_PART_ONE_IN;
-        return deadlineMs() - Math.clamp(reserveMs, partMs, timeoutMs() - partMs);
+    /** Returns until when a batch may wait for its append. The rest of the timeout is left for its replication. */
+    long appendDeadlineMs() {
+        return arrivedMs + maxWaitMs();
+    }
+
+    /** Returns when the records before a batch must be copied. Their rate is an estimate, so this leaves time to spare. */
+    long backlogDeadlineMs() {
+        return appendDeadlineMs() + maxWaitMs() / 2;
+    }
+
+    private int maxWaitMs() {
+        return timeoutMs() < SHORT_TIMEOUT_MS ? timeoutMs() / 4 : timeoutMs() / 2;
     }
 
     private int timeoutMs() {

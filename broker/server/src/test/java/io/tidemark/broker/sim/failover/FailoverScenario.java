@@ -32,7 +32,7 @@ public abstract class FailoverScenario implements LongConsumer {
     /** The most time for the messages and the commit of an election. */
     static final int ELECTION_MS = 25;
 
-    /** From the election until writers have left a cut leader. At first a silent follower counts as busy for 2.5 s. */
+    /** From the election until writers have left a cut leader. */
     static final long SENT_AWAY_MS = 2_000;
 
     /** The same if a follower has the waiting batch, which may then be committed until that follower's fetch is overdue. */
@@ -326,18 +326,22 @@ public abstract class FailoverScenario implements LongConsumer {
         }
     }
 
-    /** A follower that reaches only the controllers is not fenced. It delays writes with acks=all for half a second. */
+    /** A follower that reaches only the controllers is not fenced. It delays a shard's writers once, for half a second. */
     public static final class SilentFollower extends FailoverScenario {
         @Override
         void run(FailoverWorld world, FailoverBroker leader, long seed) {
             world.addWriters(ORDERS, List.of(seed % 2 == 0 ? Kind.ACKS_ALL : Kind.IDEMPOTENT));
-            world.runForMs(ReplicationLimits.DEFAULT.warmUpMs());
             warmUp(world, leader, HEARTBEAT_MS);
             FailoverWriter writer = world.writers.getFirst();
             int before = writer.acknowledged();
             world.cut(leader.host, world.broker(3).host);
             assertThat(world.msUntil("the writer continues", () -> writer.acknowledged() > before + 1))
                     .isBetween(450L, 900L);
+            if (leader.running().shards.size() == 1) {
+                world.addWriters(CLICKS, List.of(Kind.ACKS_ALL));
+                assertThat(world.msUntil("a later writer of the same shard continues",
+                        () -> world.writers.getLast().acknowledged() > 0)).isLessThan(450L);
+            }
             requireNothingMoved(world);
             requireNoFailures(world);
             world.network.healAll();

@@ -94,6 +94,16 @@ class FailoverSimulationTest {
     }
 
     @Test
+    void disksThatAreSlowTogetherCostNoReplica() {
+        Seeds.forEach(2, 100, new StallScenarios.SlowSyncs()::accept);
+    }
+
+    @Test
+    void followerOfANewPartitionMayStartSlowly() {
+        Seeds.forEach(2, 100, new StallScenarios.SlowStart()::accept);
+    }
+
+    @Test
     void lateHeartbeatsExtendTheSessionUpToTheCap() {
         Seeds.forEach(2, 100, new FailoverScenario.LateHeartbeats()::accept);
     }

@@ -119,4 +119,37 @@ public final class StallScenarios {
             return true;
         }
     }
+
+    /** Followers report a record only after its sync. If the leader's sync is slow too, they are not silent. */
+    public static final class SlowSyncs extends FailoverScenario {
+        @Override
+        void run(FailoverWorld world, FailoverBroker leader, long seed) {
+            world.addWriters(ORDERS, List.of(FailoverWriter.Kind.ACKS_ALL));
+            warmUp(world, leader, HEARTBEAT_MS);
+            List<Runnable> ends = world.brokers.stream().map(FailoverScenario::stall).toList();
+            requireSameIsr(world, 700);
+            ends.getFirst().run();
+            requireSameIsr(world, 300);
+            ends.forEach(Runnable::run);
+            requireSameIsr(world, 1_000);
+        }
+    }
+
+    /** A follower that needs a second until it has the first record of a new partition stays in the ISR. */
+    public static final class SlowStart extends FailoverScenario {
+        @Override
+        void run(FailoverWorld world, FailoverBroker leader, long seed) {
+            Runnable end = stall(world.broker(3));
+            world.addWriters(ORDERS, List.of(FailoverWriter.Kind.ACKS_ALL));
+            requireSameIsr(world, 1_000);
+            end.run();
+            requireSameIsr(world, 1_000);
+        }
+    }
+
+    private static void requireSameIsr(FailoverWorld world, long forMs) {
+        int before = world.leaders.of(ORDERS).partitionEpoch();
+        world.runForMs(forMs);
+        assertThat(world.leaders.of(ORDERS).partitionEpoch()).as("the partition epoch").isEqualTo(before);
+    }
 }

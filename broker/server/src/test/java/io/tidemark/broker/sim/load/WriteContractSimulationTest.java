@@ -25,6 +25,16 @@ class WriteContractSimulationTest {
     }
 
     @Test
+    void shortTimeoutLeavesEnoughTimeForASlowLink() {
+        new ContractScenarios.MixedClients().accept(66);
+    }
+
+    @Test
+    void followersThatTakeTurnsAtBeingSlowerStay() {
+        new ContractScenarios.MixedClients().accept(9);
+    }
+
+    @Test
     void withMinAcksALeadersCrashLosesNothingAcknowledged() {
         Seeds.forEach(4, 100, new ContractScenarios.LeaderCrash()::accept);
     }

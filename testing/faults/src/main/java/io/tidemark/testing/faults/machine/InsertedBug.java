@@ -17,11 +17,11 @@ import javax.tools.ToolProvider;
  * that this follower lacks, and they are lost when it is elected. A run that finds nothing there proves nothing.
  */
 final class InsertedBug {
-    private static final String CLASS = "io/tidemark/replication/isr/HighWatermark";
+    private static final String CLASS = "io/tidemark/replication/isr/IsrTracker";
     private static final Path SOURCE = Path.of(System.getProperty("tidemark.root", "../.."))
             .resolve("replication/partition/src/main/java/" + CLASS + ".java");
-    private static final String CORRECT = "for (int i = 0; i < followers.count()";
-    private static final String WRONG = "for (int i = 1; i < followers.count()";
+    private static final String CORRECT = "&& isAwaited(follower)";
+    private static final String WRONG = CORRECT + " && follower != followers.all()[0]";
 
     private InsertedBug() {}
 

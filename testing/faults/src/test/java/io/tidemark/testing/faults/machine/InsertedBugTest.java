@@ -8,6 +8,6 @@ import org.junit.jupiter.api.Test;
 class InsertedBugTest {
     @Test
     void theBugStillFitsTheSourceOfTheHighWatermark() throws IOException {
-        assertThat(InsertedBug.changedSource()).containsOnlyOnce("for (int i = 1;");
+        assertThat(InsertedBug.changedSource()).containsOnlyOnce("follower != followers.all()[0]");
     }
 }

@@ -82,7 +82,8 @@ public final class BrokerCalls implements Peers {
     /** Closes the connection to a broker whose address has changed, and returns whether the broker has an address. */
     private boolean checkAddress(int brokerId) {
         Listener address = addresses.of(brokerId).orElse(null);
-        Listener last = address == null ? lastAddresses.remove(brokerId) : lastAddresses.put(brokerId, address);
+        Listener last = address == null ? lastAddresses.remove(brokerId)
+                : lastAddresses.put(brokerId, address);
         if (last != null && !last.equals(address))
             links.linksTo(broker -> broker == brokerId)
                     .forEach(link -> link.end("the broker is no longer available"));

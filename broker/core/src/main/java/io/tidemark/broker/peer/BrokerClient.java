@@ -118,7 +118,7 @@ public final class BrokerClient {
             private void received(@Nullable ApiMessage response) {
                 Errors error = response != null ? Errors.forCode(errorCode.apply(response))
                         : to == PartitionImage.NO_LEADER ? Errors.LEADER_NOT_AVAILABLE
-                        : Errors.NETWORK_EXCEPTION;
+                                : Errors.NETWORK_EXCEPTION;
                 long elapsedMs = clock.monotonicMs() - startMs;
                 if (RetryPolicy.isRetriable(error) && limit.permits(error, elapsedMs))
                     shard.schedule(RETRIES.pauseMs(elapsedMs), this);

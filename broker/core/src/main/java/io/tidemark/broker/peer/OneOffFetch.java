@@ -95,7 +95,8 @@ public final class OneOffFetch {
             FetchTopic asked = topics.get(answered.topicId());
             if (asked != null)
                 answered.partitions().forEach(data -> results
-                        .put(new TopicIdPartition(asked.topicId(), data.partitionIndex(), asked.topic()), data));
+                        .put(new TopicIdPartition(asked.topicId(), data.partitionIndex(), asked.topic()),
+                                data));
         }
         return results;
     }

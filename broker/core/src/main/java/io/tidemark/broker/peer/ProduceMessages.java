@@ -28,7 +28,8 @@ public final class ProduceMessages {
      * @param batches one for each partition, by its index
      * @param timeoutMs how long the leader waits for its replicas
      */
-    public static ProduceRequestData request(Uuid topicId, Map<Integer, MemoryRecords> batches, int timeoutMs) {
+    public static ProduceRequestData request(Uuid topicId, Map<Integer, MemoryRecords> batches,
+            int timeoutMs) {
         TopicProduceData topic = new TopicProduceData().setTopicId(topicId);
         batches.forEach((index, batch) -> topic.partitionData()
                 .add(new PartitionProduceData().setIndex(index).setRecords(batch)));

@@ -151,7 +151,8 @@ public final class ReplicaCopies implements RepairSource {
          */
         private void probeEnd(int broker) {
             ask(broker, request.firstOffset() + 1, (error, _) -> shard
-                    .execute(() -> failed(broker, error == Errors.OFFSET_OUT_OF_RANGE ? error : Errors.NONE)));
+                    .execute(
+                            () -> failed(broker, error == Errors.OFFSET_OUT_OF_RANGE ? error : Errors.NONE)));
         }
 
         /** A replica that ends before the range is not waited for: it can get the records only from another one. */

@@ -173,8 +173,6 @@ public final class ShardReplicas {
         return assignments;
     }
 
-    
-
     /** Applies the current metadata of a partition that this broker holds. */
     void assign(AssignedPartition assignedPartition) {
         shard.requireOwner(this);
@@ -386,8 +384,6 @@ public final class ShardReplicas {
         if (task != null)
             task.run();
     }
-
-    
 
     // ---- moving between log directories
 

@@ -75,7 +75,8 @@ class BrokerClientTest {
     }
 
     private WriteOutcome writeOnce(TopicIdPartition to, SimpleRecord... records) throws Exception {
-        return outcomeOf(done -> client.write(to, MemoryRecords.withRecords(Compression.NONE, records), done));
+        return outcomeOf(
+                done -> client.write(to, MemoryRecords.withRecords(Compression.NONE, records), done));
     }
 
     private WriteOutcome writeIdempotently(TopicIdPartition to, boolean retries, SimpleRecord... records)

@@ -76,7 +76,8 @@ final class PrincipalAcls {
         }
 
         private static AclChanges of(Map<KafkaPrincipal, AclChanges> changes, AclAdded acl) {
-            return changes.computeIfAbsent(AccessSettings.principal(acl.getPrincipal()), _ -> new AclChanges());
+            return changes.computeIfAbsent(AccessSettings.principal(acl.getPrincipal()),
+                    _ -> new AclChanges());
         }
     }
 }

@@ -344,7 +344,8 @@ public final class ConfigLoader {
          * a name is refused, unless the directory exists.
          */
         void checkDirectoryNames(ConfigValues values, Disk disk) {
-            ConfigKey<List<String>> logDirs = values.isSet(LogKeys.LOG_DIRS) ? LogKeys.LOG_DIRS : LogKeys.LOG_DIR;
+            ConfigKey<List<String>> logDirs = values.isSet(LogKeys.LOG_DIRS) ? LogKeys.LOG_DIRS
+                    : LogKeys.LOG_DIR;
             if (values.isSet(logDirs))
                 values.get(logDirs).forEach(path -> checkDirectoryName(logDirs.name(), path, disk));
             values.get(QuorumKeys.METADATA_LOG_DIR)
@@ -383,7 +384,8 @@ public final class ConfigLoader {
         }
 
         private static boolean mayBeOfPlugin(String name) {
-            return UnsupportedKeyReasons.reason(name).isEmpty() && DynamicConfigKeys.TOPIC.find(name).isEmpty();
+            return UnsupportedKeyReasons.reason(name).isEmpty()
+                    && DynamicConfigKeys.TOPIC.find(name).isEmpty();
         }
 
         /** Returns the warning about an unknown name. It omits the value, which may be secret. */
@@ -417,7 +419,8 @@ public final class ConfigLoader {
                             .isPresent())
                     .toList();
             if (!names.isEmpty())
-                warnings.add("These keys are validated, but have no effect: " + String.join(", ", names) + ".");
+                warnings.add(
+                        "These keys are validated, but have no effect: " + String.join(", ", names) + ".");
         }
     }
 

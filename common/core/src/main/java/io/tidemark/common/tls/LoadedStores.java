@@ -130,7 +130,8 @@ public final class LoadedStores implements SslEngineFactory {
     }
 
     /** Checks each key of a store, which must have at least one. */
-    private static void requireKeyPairs(KeyStore store, char @Nullable [] password) throws GeneralSecurityException {
+    private static void requireKeyPairs(KeyStore store, char @Nullable [] password)
+            throws GeneralSecurityException {
         boolean hasKey = false;
         for (String alias : Collections.list(store.aliases())) {
             if (store.isKeyEntry(alias) && store.getKey(alias, password) instanceof PrivateKey key) {
@@ -143,7 +144,8 @@ public final class LoadedStores implements SslEngineFactory {
     }
 
     /** Java's key stores accept a certificate of another key, with which every handshake would fail. */
-    private static void requireKeyPair(PrivateKey key, @Nullable Certificate certificate) throws GeneralSecurityException {
+    private static void requireKeyPair(PrivateKey key, @Nullable Certificate certificate)
+            throws GeneralSecurityException {
         if (!(certificate instanceof X509Certificate leaf))
             throw new KeyException("the private key has no certificate");
         if (!matches(key, leaf.getPublicKey()))

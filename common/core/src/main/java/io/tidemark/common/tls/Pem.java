@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 public final class Pem {
     /** A value in a properties file has often lost its line breaks, which the parser needs around the content. */
     private static final Pattern BLOCK = Pattern.compile(
-            "-BEGIN\\s+(CERTIFICATE|(?:(?:RSA|EC|ENCRYPTED)\\s+)?PRIVATE\\s+KEY)-+(.*?)-++END", Pattern.DOTALL);
+            "-BEGIN\\s+(CERTIFICATE|(?:(?:RSA|EC|ENCRYPTED)\\s+)?PRIVATE\\s+KEY)-+(.*?)-++END",
+            Pattern.DOTALL);
     private static final String CERTIFICATE = "CERTIFICATE";
 
     private Pem() {}
@@ -91,8 +92,9 @@ public final class Pem {
         MatchResult block = BLOCK.matcher(text).results().filter(found -> !found.group(1).equals(CERTIFICATE))
                 .findFirst().orElseThrow(() -> new KeyException("the PEM text has no private key"));
         if (block.group(2).contains("DEK-Info"))
-            throw new KeyException("the private key has OpenSSL's traditional encryption: convert it to PKCS#8"
-                    + " with 'openssl pkcs8 -topk8'");
+            throw new KeyException(
+                    "the private key has OpenSSL's traditional encryption: convert it to PKCS#8"
+                            + " with 'openssl pkcs8 -topk8'");
         try {
             return new JcaPEMKeyConverter().getPrivateKey(switch (parse(block)) {
                 case PEMKeyPair traditional -> withCurve(traditional.getPrivateKeyInfo(), certified);
@@ -100,7 +102,8 @@ public final class Pem {
                 case Object plain -> (PrivateKeyInfo) plain;
             });
         } catch (IOException e) {
-            throw new KeyException("the private key is malformed, or of a kind that Java does not support", e);
+            throw new KeyException("the private key is malformed, or of a kind that Java does not support",
+                    e);
         }
     }
 

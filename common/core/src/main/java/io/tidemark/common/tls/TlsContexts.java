@@ -218,7 +218,9 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
      * itself. It does not validate the chain again: Netty calls it on the shard, and a check for revocation may block. Safe
      * on any thread.
      */
-    private static final class ResumptionCheck extends X509ExtendedTrustManager implements ResumableX509ExtendedTrustManager {
+    private static final class ResumptionCheck extends X509ExtendedTrustManager
+            implements
+                ResumableX509ExtendedTrustManager {
         private final X509ExtendedTrustManager delegate;
 
         ResumptionCheck(X509ExtendedTrustManager delegate) {
@@ -226,12 +228,14 @@ record TlsContexts(SslContext server, SslContext client, StoreCertificates certi
         }
 
         @Override
-        public void resumeClientTrusted(X509Certificate[] chain, SSLEngine engine) throws CertificateException {
+        public void resumeClientTrusted(X509Certificate[] chain, SSLEngine engine)
+                throws CertificateException {
             chain[0].checkValidity();
         }
 
         @Override
-        public void resumeServerTrusted(X509Certificate[] chain, SSLEngine engine) throws CertificateException {
+        public void resumeServerTrusted(X509Certificate[] chain, SSLEngine engine)
+                throws CertificateException {
             chain[0].checkValidity();
         }
 

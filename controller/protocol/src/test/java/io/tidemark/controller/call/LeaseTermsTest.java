@@ -45,7 +45,8 @@ class LeaseTermsTest {
 
     @Test
     void furtherValuesAreIgnored() {
-        addField(ByteBuffer.allocate(28).putInt(700).putInt(1_500).putInt(7_000).putLong(1L << 40).putLong(6));
+        addField(
+                ByteBuffer.allocate(28).putInt(700).putInt(1_500).putInt(7_000).putLong(1L << 40).putLong(6));
         assertThat(received()).isEqualTo(TERMS);
     }
 

@@ -64,7 +64,7 @@ public final class ControllerHandshake implements Handshake {
     private @Nullable String validateDirectory(HelloResponse peer) {
         ClusterImage image = committed.get();
         if (!DirectoryIds.isForeignTo(image, peer.getNodeId(), peer.getDirectoryId(),
-                        peer.getMetadataEndOffset()))
+                peer.getMetadataEndOffset()))
             return null;
         return HelloHandler.lostDirectory(peer.getNodeId(), DirectoryIds.knownTo(image, peer.getNodeId()),
                 DirectoryIds.toUuid(peer.getDirectoryId()));

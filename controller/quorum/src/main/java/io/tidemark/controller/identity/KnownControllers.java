@@ -45,7 +45,8 @@ public final class KnownControllers {
         int nodeId = hello.getNodeId();
         if (byNode.size() >= MAX_CONTROLLERS && !byNode.containsKey(nodeId))
             return;
-        ControllerInfo info = new ControllerInfo(directoryId, FeatureRanges.toFeatures(hello.getFeaturesList()),
+        ControllerInfo info = new ControllerInfo(directoryId,
+                FeatureRanges.toFeatures(hello.getFeaturesList()),
                 VoterMessages.toVoter(hello.getAddress()));
         if (!info.equals(byNode.put(nodeId, info)))
             listener.run();

@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
  * there yet; see {@link StaticMinInsyncReplicas}. Confined to the controller's shard.
  */
 public record BootstrapConfigWriter(NodeConfig config, QuorumController controller)
-        implements ControllerActivationListener {
+        implements
+            ControllerActivationListener {
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapConfigWriter.class);
 
     @Override

@@ -90,7 +90,8 @@ public final class LeaderReader implements PendingFetch {
     }
 
     private Read result(long offset, FetchedPartition fetched) {
-        if (fetched.records() instanceof LogRegion region)
+        LogRegion region = fetched.records();
+        if (region != null)
             return new Found(region, fetched.aborted());
         if (fetched.error() == Errors.OFFSET_OUT_OF_RANGE && offset < fetched.logStartOffset())
             return new Deleted(fetched.logStartOffset());

@@ -272,7 +272,8 @@ public record LogScanner(LeaderReader leader, Executor io) {
         private void locateOnDisk(PartitionLog log) {
             try {
                 switch (log.attempt(reader, () -> log.locate(offset, maxBytes))) {
-                    case null -> {} // The load starts the scan again.
+                    case null -> {
+                    } // The load starts the scan again.
                     case LogRead.Records(LogRegion region) ->
                         region.whenCached(reader.priority(), shard, () -> submit(region));
                     case LogRead.OutOfRange _ -> complete(new AtEnd());

@@ -171,7 +171,8 @@ public final class IsrTracker {
         if (location.rack().isEmpty() || context.cluster().isNear(registration.leader(), location))
             return FetchedPartition.NO_REPLICA;
         return Arrays.stream(followers.members())
-                .filter(member -> member.has(fetchOffset) && context.cluster().isNear(member.brokerId(), location))
+                .filter(member -> member.has(fetchOffset)
+                        && context.cluster().isNear(member.brokerId(), location))
                 .max(BEST_TO_READ_LAST).map(ReplicaProgress::brokerId).orElse(FetchedPartition.NO_REPLICA);
     }
 

@@ -71,7 +71,8 @@ public final class LeaderLease {
     /** Returns whether any member still copies the log. One that has all of it does not repeat its position. */
     public boolean isFollowed(long logEndOffset) {
         return Arrays.stream(followers.members()).anyMatch(member -> hasJustFetched(member)
-                || (member.logEndOffset() == logEndOffset && context.cluster().isFollowedBy(member.brokerId())));
+                || (member.logEndOffset() == logEndOffset
+                        && context.cluster().isFollowedBy(member.brokerId())));
     }
 
     /** Called when the replica no longer leads. */

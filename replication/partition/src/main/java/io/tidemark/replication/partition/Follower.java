@@ -72,7 +72,8 @@ final class Follower implements PartitionRole {
     }
 
     void update(PartitionRegistration later) {
-        if (later.leaderEpoch() != leaderEpoch() || !later.isLaterThan(registration) || later.isLedBy(brokerId))
+        if (later.leaderEpoch() != leaderEpoch() || !later.isLaterThan(registration)
+                || later.isLedBy(brokerId))
             throw local.fault("follows by " + registration + ", and was updated to " + later);
         registration = later;
     }

@@ -506,7 +506,8 @@ public final class LeaderTier {
             List<RemoteSegment> dirty = log.segmentsFrom(log.cleaned().endOffset()).stream()
                     .takeWhile(each -> compaction.minLagMs() <= 0
                             || nowMs - Math.max(each.maxTimestampMs(),
-                                    compaction.isFromArrival() ? each.arrivalMs() : 0) >= compaction.minLagMs())
+                                    compaction.isFromArrival() ? each.arrivalMs() : 0) >= compaction
+                                            .minLagMs())
                     .toList();
             long expiredBelow = log.cleaned().expiredBelow(compaction.deleteRetentionMs(), nowMs);
             if ((expiredBelow == 0 && !isDirtyEnough(log, dirty, compaction, nowMs))
@@ -606,7 +607,8 @@ public final class LeaderTier {
         }
 
         /** Uploads the parts, and stores a manifest that lists them in place of the damaged segment. Blocks. */
-        RemoteLog upload(RemotePartition objects, RemoteLog known, long nowMs, int unique) throws IOException {
+        RemoteLog upload(RemotePartition objects, RemoteLog known, long nowMs, int unique)
+                throws IOException {
             List<RemoteSegment> uploaded = new ArrayList<>();
             for (LocalSegment part : parts)
                 uploaded.add(objects.upload(part.read(nowMs), unique).endingAt(damaged.endOffset()));

@@ -257,7 +257,8 @@ final class RemoteCompaction implements AutoCloseable {
          */
         int step(BatchFilter records, RemoteLog log) throws IOException {
             SegmentDownload source = download != null ? download
-                    : new SegmentDownload(store, objects.folder(), sources.get(sourcesRead), log.startOffset());
+                    : new SegmentDownload(store, objects.folder(), sources.get(sourcesRead),
+                            log.startOffset());
             download = source;
             DownloadedBatches chunk = source.nextWithinHeap();
             append(retained(records, chunk, source, log.endOffset() - 1));

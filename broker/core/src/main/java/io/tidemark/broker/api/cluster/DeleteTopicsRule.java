@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * rights.
  */
 record DeleteTopicsRule(Supplier<ClusterImage> images)
-        implements AccessRule<DeleteTopicsRequestData, DeleteTopicsResponseData> {
+        implements
+            AccessRule<DeleteTopicsRequestData, DeleteTopicsResponseData> {
     private static final AclOperation OPERATION = ApiOperations.of(ApiKeys.DELETE_TOPICS);
 
     @Override

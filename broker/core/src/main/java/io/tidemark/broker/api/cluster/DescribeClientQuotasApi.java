@@ -89,7 +89,8 @@ public final class DescribeClientQuotasApi
     }
 
     /** Returns the response to an invalid filter; null if it is valid. */
-    private static @Nullable DescribeClientQuotasResponseData refusal(DescribeClientQuotasRequestData filter) {
+    private static @Nullable DescribeClientQuotasResponseData refusal(
+            DescribeClientQuotasRequestData filter) {
         Set<String> types = new HashSet<>();
         for (ComponentData part : filter.components()) {
             if (part.entityType().isEmpty())

@@ -27,7 +27,8 @@ import org.apache.kafka.common.resource.ResourceType;
  * describe are left out.
  */
 record DescribeTopicPartitionsRule(Supplier<ClusterImage> images)
-        implements AccessRule<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData> {
+        implements
+            AccessRule<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData> {
     private static final AclOperation OPERATION = ApiOperations.of(ApiKeys.DESCRIBE_TOPIC_PARTITIONS);
 
     @Override

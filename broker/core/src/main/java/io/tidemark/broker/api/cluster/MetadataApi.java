@@ -5,8 +5,8 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.AuthorizedOperations;
-import io.tidemark.broker.api.LibrdkafkaMetadataWorkaround;
 import io.tidemark.broker.api.ClusterView;
+import io.tidemark.broker.api.LibrdkafkaMetadataWorkaround;
 import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.api.TopicNameChecks;
 import io.tidemark.broker.net.Responder;
@@ -110,7 +110,8 @@ public final class MetadataApi implements ApiHandler<MetadataRequestData, Metada
             ApiRequest<MetadataRequestData> request) {
         List<BrokerImage> reachable = namesTopics(request) ? preferred(view, response) : view.reachable();
         response.setControllerId(controllerId(reachable, request));
-        for (BrokerImage each : LibrdkafkaMetadataWorkaround.isNeededBy(request) ? view.registered() : reachable) {
+        for (BrokerImage each : LibrdkafkaMetadataWorkaround.isNeededBy(request) ? view.registered()
+                : reachable) {
             Listener address = each.listener(view.listenerName()).orElseThrow();
             response.brokers().add(new MetadataResponseBroker().setNodeId(each.id())
                     .setHost(address.getHost())

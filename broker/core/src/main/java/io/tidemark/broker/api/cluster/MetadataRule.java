@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param createsTopics whether a request can create topics ({@code auto.create.topics.enable})
  */
 record MetadataRule(TopicNames names, boolean createsTopics)
-        implements AccessRule<MetadataRequestData, MetadataResponseData> {
+        implements
+            AccessRule<MetadataRequestData, MetadataResponseData> {
     private static final short FIRST_WITH_ALL_AS_NULL = 1;
     private static final short FIRST_BY_ID = 12;
 

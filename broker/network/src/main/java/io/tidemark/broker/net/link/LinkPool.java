@@ -130,7 +130,8 @@ public final class LinkPool {
         endIdleTime(link);
         LinkTarget target = open.get(link);
         if (target != null)
-            shared.computeIfPresent(target, (_, links) -> links.remove(link) && links.isEmpty() ? null : links);
+            shared.computeIfPresent(target,
+                    (_, links) -> links.remove(link) && links.isEmpty() ? null : links);
     }
 
     /** Lets others use a link. If it has no requests, and gets none for a while, it is closed. */

@@ -33,7 +33,8 @@ public record BrokerAnswers<P>(SortedMap<Integer, P> byBroker, List<String> miss
     /** Makes a call on the running brokers. */
     public static <Q extends Message, R extends Message> BrokerAnswers<R> call(ClusterClient cluster,
             NodeCall<Q, R> call, Q arguments) throws CommandException {
-        return collect(cluster, call.request(arguments), result -> call.resultIn(result.part(CallPart.class)));
+        return collect(cluster, call.request(arguments),
+                result -> call.resultIn(result.part(CallPart.class)));
     }
 
     private static <P> BrokerAnswers<P> collect(ClusterClient cluster, NodeStatusRequest request,

@@ -238,7 +238,8 @@ public final class LogOffsets {
     }
 
     /** Returns the partitions that have no leader now, each with the reason. */
-    private Map<TopicPartition, String> leaderless(Collection<TopicPartition> partitions) throws CommandException {
+    private Map<TopicPartition, String> leaderless(Collection<TopicPartition> partitions)
+            throws CommandException {
         Set<String> topics = partitions.stream().filter(each -> !led.contains(each))
                 .map(TopicPartition::topic).collect(Collectors.toSet());
         Map<TopicPartition, TopicPartitionInfo> existing = topics.isEmpty() ? Map.of()

@@ -27,7 +27,8 @@ public final class GroupOffsets {
      * @param remedy how the command sets an offset, for the error
      */
     public static Map<TopicPartition, Long> shifted(Collection<TopicPartition> partitions,
-            Map<TopicPartition, OffsetAndMetadata> committed, long by, String remedy) throws CommandException {
+            Map<TopicPartition, OffsetAndMetadata> committed, long by, String remedy)
+            throws CommandException {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         for (TopicPartition partition : partitions) {
             OffsetAndMetadata from = committed.get(partition);

@@ -87,7 +87,8 @@ public record ReassignmentPlan(List<PlannedMove> moves) {
             boolean isGained = isAfter && !isBefore;
             boolean isLost = isBefore && !isAfter;
             return new BrokerChange(broker, replicas + (isBefore ? 1 : 0), gained + (isGained ? 1 : 0),
-                    lost + (isLost ? 1 : 0), bytesIn + (isGained ? bytes : 0), bytesOut + (isLost ? bytes : 0),
+                    lost + (isLost ? 1 : 0), bytesIn + (isGained ? bytes : 0),
+                    bytesOut + (isLost ? bytes : 0),
                     leaders, newLeaders);
         }
 

@@ -195,8 +195,10 @@ public final class ClusterDelta {
         }
 
         boolean isEmpty() {
-            return brokers.isEmpty() && configs.isEmpty() && quotas.isEmpty() && scram.isEmpty() && acls.isEmpty()
-                    && tokens.isEmpty() && features.isEmpty() && histories.isEmpty() && !producerIds && !quorum
+            return brokers.isEmpty() && configs.isEmpty() && quotas.isEmpty() && scram.isEmpty()
+                    && acls.isEmpty()
+                    && tokens.isEmpty() && features.isEmpty() && histories.isEmpty() && !producerIds
+                    && !quorum
                     && !mirrors;
         }
     }

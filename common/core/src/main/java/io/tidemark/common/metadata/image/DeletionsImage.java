@@ -218,7 +218,8 @@ public record DeletionsImage(TreePMap<Uuid, KeptTopic> keptById, TreePMap<Uuid, 
                         keptPartitions - topic.topic().partitions().size());
     }
 
-    private DeletionsImage withKept(TreePMap<Uuid, KeptTopic> byId, TreePSet<DatedTopic> byTime, int partitions) {
+    private DeletionsImage withKept(TreePMap<Uuid, KeptTopic> byId, TreePSet<DatedTopic> byTime,
+            int partitions) {
         return new DeletionsImage(byId, histories, markedById, idsByFormerName, purged, byTime, purgedByTime,
                 partitions,
                 markers);

@@ -13,7 +13,8 @@ import org.pcollections.TreePMap;
  *
  * @param partitionCount the number of partitions of all topics
  */
-public record TopicsImage(TreePMap<Uuid, TopicImage> byId, TreePMap<String, Uuid> idsByName, int partitionCount,
+public record TopicsImage(TreePMap<Uuid, TopicImage> byId, TreePMap<String, Uuid> idsByName,
+        int partitionCount,
         PartitionTotals counts) {
     static final TopicsImage EMPTY = new TopicsImage(TreePMap.empty(), TreePMap.empty(), 0,
             PartitionTotals.NONE);

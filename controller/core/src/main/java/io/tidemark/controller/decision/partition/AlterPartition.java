@@ -107,12 +107,14 @@ public final class AlterPartition
         }
 
         private static PartitionData refused(AlterPartitionRequestData.PartitionData proposal, Errors error) {
-            return new PartitionData().setPartitionIndex(proposal.partitionIndex()).setErrorCode(error.code());
+            return new PartitionData().setPartitionIndex(proposal.partitionIndex())
+                    .setErrorCode(error.code());
         }
 
         private Errors validateSender(PartitionImage was,
                 AlterPartitionRequestData.PartitionData proposal) {
-            if (proposal.leaderEpoch() > was.leaderEpoch() || proposal.partitionEpoch() > was.partitionEpoch())
+            if (proposal.leaderEpoch() > was.leaderEpoch()
+                    || proposal.partitionEpoch() > was.partitionEpoch())
                 return Errors.NOT_CONTROLLER;
             if (proposal.leaderEpoch() < was.leaderEpoch())
                 return Errors.FENCED_LEADER_EPOCH;

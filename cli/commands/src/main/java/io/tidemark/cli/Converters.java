@@ -64,7 +64,8 @@ public final class Converters {
         @Override
         public AclOperation parse(String text) throws CommandException {
             String plain = text.replaceAll("[-_]", "");
-            return NAMED.stream().filter(operation -> AclNames.of(operation).equalsIgnoreCase(plain)).findFirst()
+            return NAMED.stream().filter(operation -> AclNames.of(operation).equalsIgnoreCase(plain))
+                    .findFirst()
                     .orElseThrow(() -> new CommandException(
                             "There is no operation '" + text + "', but these: " + String.join(", ", this)));
         }

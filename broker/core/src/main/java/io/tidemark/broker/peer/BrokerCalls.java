@@ -9,6 +9,7 @@ import io.tidemark.common.port.Shard;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -75,7 +76,7 @@ public final class BrokerCalls implements Peers {
         if (link.unsentCount() >= MAX_UNSENT)
             callback.accept(null);
         else
-            link.send(version, request, timeoutMs, callback::accept, _ -> callback.accept(null));
+            link.send(version, request, timeoutMs, callback, _ -> callback.accept(null));
         scheduleCheck(brokerId, link);
     }
 
@@ -84,7 +85,7 @@ public final class BrokerCalls implements Peers {
         Listener address = addresses.of(brokerId).orElse(null);
         Listener last = address == null ? lastAddresses.remove(brokerId)
                 : lastAddresses.put(brokerId, address);
-        if (last != null && !last.equals(address))
+        if (last != null && !Objects.equals(last, address))
             links.linksTo(broker -> broker == brokerId)
                     .forEach(link -> link.end("the broker is no longer available"));
         return address != null;

@@ -44,14 +44,14 @@ public final class BrokerClient {
     /** Decides for how long a request is repeated after retriable errors. */
     @FunctionalInterface
     public interface RetryLimit {
-        /** @param elapsedMs since the first attempt */
+        /** Returns whether to try again, so long after the first attempt. */
         boolean permits(Errors error, long elapsedMs);
     }
 
     /** Decides for how long a write is repeated after retriable errors. */
     @FunctionalInterface
     public interface WriteLimit {
-        /** @param isInDoubt whether an attempt may have stored the batch */
+        /** Returns whether to try again. A write is in doubt if an attempt may have stored its batch. */
         boolean permits(boolean isInDoubt, long elapsedMs);
     }
 

@@ -82,7 +82,8 @@ public final class HttpListener {
                 .orElse(application);
         try {
             server.serve(new Applications(guarded, pages.apply(guarded), records, authorization,
-                    new HttpSecurity(node, endpoint, loop, logins), new BrowserGuard(node.config(), endpoint)));
+                    new HttpSecurity(node, endpoint, loop, logins),
+                    new BrowserGuard(node.config(), endpoint)));
         } catch (IOException e) {
             throw cannotBind(endpoint, e);
         }
@@ -99,7 +100,8 @@ public final class HttpListener {
             BrowserGuard browsers)
             implements
                 HttpConnection.Service {
-        private static final Map<String, String> PREFLIGHT = Map.of("Access-Control-Allow-Methods", "GET, POST",
+        private static final Map<String, String> PREFLIGHT = Map.of("Access-Control-Allow-Methods",
+                "GET, POST",
                 "Access-Control-Allow-Headers", "Authorization, Cache-Control, Content-Type, Last-Event-ID",
                 "Access-Control-Max-Age", "600");
 
@@ -151,7 +153,8 @@ public final class HttpListener {
                 // A browser sends no credentials with it.
                 return completedFuture(AdmittedRequest
                         .answered(
-                                new HttpReply(HttpResponseStatus.OK.code(), PREFLIGHT, ByteBuffer.allocate(0))));
+                                new HttpReply(HttpResponseStatus.OK.code(), PREFLIGHT,
+                                        ByteBuffer.allocate(0))));
             return login.byRequest().thenApply(caller -> new AdmittedRequest.OfRecords(
                     (body, interrupted) -> records.handle(new RecordCall(caller, head, body, interrupted),
                             application)));

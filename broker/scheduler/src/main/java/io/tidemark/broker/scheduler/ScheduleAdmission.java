@@ -290,16 +290,19 @@ public final class ScheduleAdmission implements ScheduleValidation {
         BatchValidation complete(ByteBuffer bytes) {
             RecordBatch header = new RecordBatch().wrap(bytes, bytes.position());
             // Without an authorizer, only the keys of a running round matter.
-            boolean isTracked = writable != null || (scheduler != null && scheduler.parts().index().hasTaken());
+            boolean isTracked = writable != null
+                    || (scheduler != null && scheduler.parts().index().hasTaken());
             if ((!isTracked && writer == null) || !isStorable(header, bytes))
                 return new Valid(bytes);
             ScheduleBatch batch = new ScheduleBatch(leader.id(), bytes);
             if (!isTracked)
                 return withWriter(batch);
-            if (scheduler == null || !scheduler.parts().replay().isLoaded() || !scheduler.parts().appendsAtOnce())
+            if (scheduler == null || !scheduler.parts().replay().isLoaded()
+                    || !scheduler.parts().appendsAtOnce())
                 return UNSETTLED;
             SchedulerParts parts = scheduler.parts();
-            Optional<Invalid> refusal = writable == null ? Optional.empty() : checkRights(parts, batch, writable);
+            Optional<Invalid> refusal = writable == null ? Optional.empty()
+                    : checkRights(parts, batch, writable);
             BatchValidation result = refusal.isPresent() ? refusal.get() : withWriter(batch);
             if (result instanceof Valid)
                 track(parts, batch, leader.log().nextOffset() + header.recordCount());
@@ -319,7 +322,8 @@ public final class ScheduleAdmission implements ScheduleValidation {
         }
 
         private static Stream<String> targetsOf(SchedulerParts parts, ScheduleId id) {
-            return Stream.concat(parts.index().targetsOf(id), parts.replay().unreplayed().targetsOf(id).stream());
+            return Stream.concat(parts.index().targetsOf(id),
+                    parts.replay().unreplayed().targetsOf(id).stream());
         }
 
         /** The refusal names no target, which the producer may have no right to know. */

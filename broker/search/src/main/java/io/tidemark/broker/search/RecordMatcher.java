@@ -141,7 +141,8 @@ final class RecordMatcher {
 
     /** The condition that a field equals a text or a number. Where the path meets an array, any element may meet it. */
     private static final class JsonField {
-        private static final Pattern NUMBER = Pattern.compile("-?\\d{1,100}(\\.\\d{1,100})?([eE][+-]?\\d{1,3})?");
+        private static final Pattern NUMBER = Pattern
+                .compile("-?\\d{1,100}(\\.\\d{1,100})?([eE][+-]?\\d{1,3})?");
 
         private final UnaryOperator<String> spelling;
         private final List<String> path;

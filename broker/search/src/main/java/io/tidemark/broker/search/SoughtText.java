@@ -80,7 +80,8 @@ final class SoughtText {
 
     /** Ignores the white space between tokens, and takes a string without its quotes too. */
     boolean equalsJson(String json) {
-        try (JsonParser found = SharedJson.STREAMS.createParser(json); JsonParser wanted = SharedJson.STREAMS.createParser(text)) {
+        try (JsonParser found = SharedJson.STREAMS.createParser(json);
+                JsonParser wanted = SharedJson.STREAMS.createParser(text)) {
             if (found.nextToken() == JsonToken.VALUE_STRING && equalsString(spelling.apply(found.getText())))
                 return true;
             for (; wanted.nextToken() == found.currentToken(); found.nextToken()) {

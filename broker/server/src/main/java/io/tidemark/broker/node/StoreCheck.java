@@ -176,7 +176,8 @@ final class StoreCheck implements Forwarding {
             return switch (request) {
                 case AlterConfigsRequestData it -> it.resources().stream()
                         .flatMap(each -> brokerId(each.resourceType(), each.resourceName())
-                                .map(id -> new BrokerConfigChange(id, replaced(each, current.get()))).stream())
+                                .map(id -> new BrokerConfigChange(id, replaced(each, current.get())))
+                                .stream())
                         .toList();
                 case IncrementalAlterConfigsRequestData it -> it.resources().stream()
                         .flatMap(each -> brokerId(each.resourceType(), each.resourceName())
@@ -206,7 +207,8 @@ final class StoreCheck implements Forwarding {
         }
 
         private static Map<String, Optional<String>> altered(
-                IncrementalAlterConfigsRequestData.AlterConfigsResource resource, Map<String, String> current) {
+                IncrementalAlterConfigsRequestData.AlterConfigsResource resource,
+                Map<String, String> current) {
             Map<String, Optional<String>> values = new HashMap<>();
             resource.configs().forEach(each -> values.put(each.name(), altered(each, current)));
             return values;
@@ -219,8 +221,10 @@ final class StoreCheck implements Forwarding {
             if (operation == OpType.SET)
                 return Optional.of(config.value());
             String list = current.getOrDefault(config.name(),
-                    DynamicConfigKeys.BROKER.find(config.name()).map(DynamicConfigKeys::fixedDefault).orElse(""));
-            return Optional.of(DynamicConfigKeys.changedList(list, config.value(), operation == OpType.SUBTRACT));
+                    DynamicConfigKeys.BROKER.find(config.name()).map(DynamicConfigKeys::fixedDefault)
+                            .orElse(""));
+            return Optional
+                    .of(DynamicConfigKeys.changedList(list, config.value(), operation == OpType.SUBTRACT));
         }
 
         /** Returns whether it sets or deletes a TLS or SASL key. */

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OneSeedOfEachTest {
     @ParameterizedTest
     @ValueSource(classes = {FailoverScenario.RandomFailures.class, FailoverScenario.Paused.class,
-        StallScenarios.StalledDisk.class, OverloadScenario.Saturation.class, ContractScenarios.MixedClients.class,
+        StallScenarios.StalledDisk.class, OverloadScenario.Saturation.class,
+        ContractScenarios.MixedClients.class,
         ContractScenarios.LeaderCrash.class})
     void theScenarioKeepsItsPromises(Class<? extends LongConsumer> scenario) throws Exception {
         Seeds.forEach(1, scenario.getConstructor().newInstance()::accept);

@@ -191,7 +191,8 @@ final class ResetGroupCommand extends ConnectingCommand implements OptionHints {
         Map<TopicPartition, Long> apply(LogOffsets log, List<TopicPartition> partitions,
                 Map<TopicPartition, OffsetAndMetadata> committed, Consumer<String> notices)
                 throws CommandException {
-            Map<TopicPartition, Long> wanted = GroupOffsets.shifted(partitions, committed, by, "--to sets one");
+            Map<TopicPartition, Long> wanted = GroupOffsets.shifted(partitions, committed, by,
+                    "--to sets one");
             Map<TopicPartition, Long> reached = log.nearest(wanted);
             Map<TopicPartition, Move> moves = new LinkedHashMap<>();
             partitions.stream()

@@ -120,7 +120,8 @@ final class ClusterScrub {
      * @param damagedCount how many there are in all
      * @param problem why the node does not scrub, as a sentence about it; null if it does
      */
-    record NodeScrub(int brokerId, @Nullable ScrubStatus status, List<DamagedReplica> damaged, int damagedCount,
+    record NodeScrub(int brokerId, @Nullable ScrubStatus status, List<DamagedReplica> damaged,
+            int damagedCount,
             @Nullable String problem) {
         static NodeScrub unknown(int brokerId) {
             return new NodeScrub(brokerId, null, List.of(), 0, null);

@@ -83,14 +83,15 @@ class TestTotalsTest {
     @Test
     void aTestOfACampaignMaySkipOnlyOutsideIt() throws Exception {
         Path reports = Files.createDirectories(root.resolve("folder/other/target/surefire-reports"));
-        Files.writeString(reports.resolve("TEST-a.LongIT.xml"), """
-                <testsuite name="a.LongIT" time="0" tests="2" failures="0" skipped="2">
-                  <testcase classname="a.LongIT" name="waits">
-                    <skipped message="runs only in its campaign"/>
-                  </testcase>
-                  <testcase classname="a.LongIT" name="alerts"><skipped message="needs prometheus"/></testcase>
-                </testsuite>
-                """);
+        Files.writeString(reports.resolve("TEST-a.LongIT.xml"),
+                """
+                        <testsuite name="a.LongIT" time="0" tests="2" failures="0" skipped="2">
+                          <testcase classname="a.LongIT" name="waits">
+                            <skipped message="runs only in its campaign"/>
+                          </testcase>
+                          <testcase classname="a.LongIT" name="alerts"><skipped message="needs prometheus"/></testcase>
+                        </testsuite>
+                        """);
         assertThat(run("DiskIT | needs root").lines()).endsWith("1 passed, 1 failed, 4 skipped")
                 .anyMatch(line -> line.startsWith("FAILED  a.LongIT.alerts"));
     }

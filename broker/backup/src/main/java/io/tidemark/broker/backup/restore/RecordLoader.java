@@ -169,7 +169,8 @@ final class RecordLoader implements IntactBlocks.ExtentSink {
     /**
      * Returns an abort marker for each transaction, with consecutive offsets. A marker has no negative time or epoch.
      */
-    private static ByteBuffer aborts(List<RestoredLog.UnendedTransaction> transactions, long offset, int leaderEpoch,
+    private static ByteBuffer aborts(List<RestoredLog.UnendedTransaction> transactions, long offset,
+            int leaderEpoch,
             long timestampMs) {
         EndTransactionMarker abort = new EndTransactionMarker(ControlRecordType.ABORT,
                 TransactionMarker.NO_COORDINATOR);

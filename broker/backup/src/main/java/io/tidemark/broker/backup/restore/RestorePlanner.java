@@ -141,7 +141,8 @@ record RestorePlanner(BackupContext context, RestoreArguments arguments, Restore
      * Finds the gaps that the objects known as lost would leave in a restore. It reads these objects again, since they
      * may have been put back. Used by the thread of its job.
      */
-    record DamageForecast(IntactBlocks blocks, Set<String> lostObjects, TransferWindow downloads, BackupJob job) {
+    record DamageForecast(IntactBlocks blocks, Set<String> lostObjects, TransferWindow downloads,
+            BackupJob job) {
         StepResult gapsOf(RestorePlan plan) throws IOException {
             Map<Uuid, PlannedTopic> topics = plan.unfinished().stream()
                     .collect(Collectors.toMap(PlannedTopic::savedId, each -> each));
@@ -175,7 +176,8 @@ record RestorePlanner(BackupContext context, RestoreArguments arguments, Restore
                 public void lose(LogExtent extent, String cause) {
                     gaps.add(LogGap.newBuilder().setTopic(topic.name()).setPartition(log.getPartition())
                             .setBaseOffset(extent.getBaseOffset())
-                            .setEndOffset(Math.min(extent.getEndOffset(), range.endOffset())).setObjectCount(1)
+                            .setEndOffset(Math.min(extent.getEndOffset(), range.endOffset()))
+                            .setObjectCount(1)
                             .setCause(cause).build());
                 }
             });

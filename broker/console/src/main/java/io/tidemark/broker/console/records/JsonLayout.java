@@ -51,7 +51,8 @@ final class JsonLayout {
             return text;
         StringWriter result = new StringWriter();
         try (JsonParser in = SharedJson.STREAMS.createParser(text);
-                JsonGenerator out = SharedJson.STREAMS.createGenerator(result).setPrettyPrinter(LAYOUT.createInstance())) {
+                JsonGenerator out = SharedJson.STREAMS.createGenerator(result)
+                        .setPrettyPrinter(LAYOUT.createInstance())) {
             while (in.nextToken() != null) {
                 if (in.getParsingContext().getNestingDepth() > MAX_INDENTS
                         || result.getBuffer().length() > MAX_INDENTED_CHARS)

@@ -24,7 +24,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** AlterShareGroupOffsets (key 91), version 0: sets where a share group without members begins to read. */
 record AlterShareGroupOffsetsApi(GroupCoordinators groups)
         implements
-        ApiHandler<AlterShareGroupOffsetsRequestData, AlterShareGroupOffsetsResponseData> {
+            ApiHandler<AlterShareGroupOffsetsRequestData, AlterShareGroupOffsetsResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.ALTER_SHARE_GROUP_OFFSETS;

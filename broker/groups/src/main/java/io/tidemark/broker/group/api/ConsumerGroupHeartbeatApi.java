@@ -27,7 +27,7 @@ import org.apache.kafka.common.protocol.Errors;
 public record ConsumerGroupHeartbeatApi(GroupCoordinators groups, MetadataCache images,
         TopicRights visibility)
         implements
-        ApiHandler<ConsumerGroupHeartbeatRequestData, ConsumerGroupHeartbeatResponseData> {
+            ApiHandler<ConsumerGroupHeartbeatRequestData, ConsumerGroupHeartbeatResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.CONSUMER_GROUP_HEARTBEAT;

@@ -26,7 +26,7 @@ import org.apache.kafka.common.resource.ResourceType;
  */
 public record DeleteGroupsApi(GroupCoordinators groups)
         implements
-        ApiHandler<DeleteGroupsRequestData, DeleteGroupsResponseData> {
+            ApiHandler<DeleteGroupsRequestData, DeleteGroupsResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.DELETE_GROUPS;

@@ -23,7 +23,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** DeleteShareGroupOffsets (key 92), version 0: deletes the offsets of topics, of a share group without members. */
 record DeleteShareGroupOffsetsApi(GroupCoordinators groups)
         implements
-        ApiHandler<DeleteShareGroupOffsetsRequestData, DeleteShareGroupOffsetsResponseData> {
+            ApiHandler<DeleteShareGroupOffsetsRequestData, DeleteShareGroupOffsetsResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.DELETE_SHARE_GROUP_OFFSETS;

@@ -24,9 +24,8 @@ import org.apache.kafka.common.resource.ResourceType;
 /** DescribeGroups (key 15), versions 0 to 6: the members of classic groups, and their assignments. */
 public record DescribeGroupsApi(GroupCoordinators groups)
         implements
-        ApiHandler<DescribeGroupsRequestData, DescribeGroupsResponseData> {
-    private static final AccessRule<DescribeGroupsRequestData, DescribeGroupsResponseData> OF_GROUPS =
-            new NamedResourcesRule<>(
+            ApiHandler<DescribeGroupsRequestData, DescribeGroupsResponseData> {
+    private static final AccessRule<DescribeGroupsRequestData, DescribeGroupsResponseData> OF_GROUPS = new NamedResourcesRule<>(
             ApiOperations.of(ApiKeys.DESCRIBE_GROUPS), ResourceType.GROUP,
             new Requested<>(DescribeGroupsRequestData::groups, (String group) -> group),
             Answered.list(DescribeGroupsResponseData::new, DescribeGroupsResponseData::groups,

@@ -37,7 +37,7 @@ import org.apache.kafka.common.protocol.Errors;
 record DescribeShareGroupOffsetsApi(GroupCoordinators groups, MetadataCache images, ShareStateStore states,
         EndOffsets ends)
         implements
-        ApiHandler<DescribeShareGroupOffsetsRequestData, DescribeShareGroupOffsetsResponseData> {
+            ApiHandler<DescribeShareGroupOffsetsRequestData, DescribeShareGroupOffsetsResponseData> {
     private static final short FIRST_WITH_LAG = 1;
 
     /** The group's partitions that have a state, or why they are not known. */

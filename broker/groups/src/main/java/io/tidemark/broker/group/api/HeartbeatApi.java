@@ -16,7 +16,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public record HeartbeatApi(GroupCoordinators groups)
         implements
-        ApiHandler<HeartbeatRequestData, HeartbeatResponseData> {
+            ApiHandler<HeartbeatRequestData, HeartbeatResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.HEARTBEAT;

@@ -18,7 +18,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public record JoinGroupApi(GroupCoordinators groups)
         implements
-        ApiHandler<JoinGroupRequestData, JoinGroupResponseData> {
+            ApiHandler<JoinGroupRequestData, JoinGroupResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.JOIN_GROUP;

@@ -16,7 +16,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
  */
 public record LeaveGroupApi(GroupCoordinators groups)
         implements
-        ApiHandler<LeaveGroupRequestData, LeaveGroupResponseData> {
+            ApiHandler<LeaveGroupRequestData, LeaveGroupResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.LEAVE_GROUP;

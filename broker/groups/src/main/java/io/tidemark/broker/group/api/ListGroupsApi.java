@@ -21,7 +21,7 @@ import org.apache.kafka.common.resource.ResourceType;
  */
 public record ListGroupsApi(GroupCoordinators groups)
         implements
-        ApiHandler<ListGroupsRequestData, ListGroupsResponseData> {
+            ApiHandler<ListGroupsRequestData, ListGroupsResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.LIST_GROUPS;

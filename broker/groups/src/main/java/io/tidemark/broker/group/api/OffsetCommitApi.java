@@ -28,7 +28,7 @@ import org.apache.kafka.common.requests.OffsetCommitRequest;
  */
 public record OffsetCommitApi(GroupCoordinators groups, MetadataCache images)
         implements
-        ApiHandler<OffsetCommitRequestData, OffsetCommitResponseData> {
+            ApiHandler<OffsetCommitRequestData, OffsetCommitResponseData> {
     private static final short FIRST_WITH_MEMBER_EPOCHS = 9;
     private static final short FIRST_WITH_IDS = 10;
 

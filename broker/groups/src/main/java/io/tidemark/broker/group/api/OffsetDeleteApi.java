@@ -31,7 +31,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public record OffsetDeleteApi(GroupCoordinators groups, MetadataCache images)
         implements
-        ApiHandler<OffsetDeleteRequestData, OffsetDeleteResponseData> {
+            ApiHandler<OffsetDeleteRequestData, OffsetDeleteResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.OFFSET_DELETE;

@@ -29,7 +29,7 @@ import org.apache.kafka.common.requests.OffsetFetchResponse;
  */
 public record OffsetFetchApi(GroupCoordinators groups, MetadataCache images)
         implements
-        ApiHandler<OffsetFetchRequestData, OffsetFetchResponseData> {
+            ApiHandler<OffsetFetchRequestData, OffsetFetchResponseData> {
     private static final short FIRST_WITH_GROUPS = 8;
     private static final short FIRST_WITH_IDS = 10;
 

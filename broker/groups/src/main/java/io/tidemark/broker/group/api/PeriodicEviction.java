@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 record PeriodicEviction(BrokerContext context, GroupCoordinators groups, EndOffsets ends)
         implements
-        OffsetEviction.Coordinators {
+            OffsetEviction.Coordinators {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicEviction.class);
     /** Before the first round, the coordinators load and the partitions get leaders. The order of a round needs both. */
     private static final long FIRST_PAUSE_MS = 30_000;

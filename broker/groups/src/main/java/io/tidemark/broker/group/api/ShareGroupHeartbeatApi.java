@@ -15,7 +15,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /** ShareGroupHeartbeat (key 76), version 1: the only request by which members of a share group join, stay and leave. */
 record ShareGroupHeartbeatApi(GroupCoordinators groups)
         implements
-        ApiHandler<ShareGroupHeartbeatRequestData, ShareGroupHeartbeatResponseData> {
+            ApiHandler<ShareGroupHeartbeatRequestData, ShareGroupHeartbeatResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.SHARE_GROUP_HEARTBEAT;

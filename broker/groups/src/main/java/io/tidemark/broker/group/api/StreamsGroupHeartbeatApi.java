@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 record StreamsGroupHeartbeatApi(GroupCoordinators groups, MetadataCache images, ApplicationTopics topics)
         implements
-        ApiHandler<StreamsGroupHeartbeatRequestData, StreamsGroupHeartbeatResponseData> {
+            ApiHandler<StreamsGroupHeartbeatRequestData, StreamsGroupHeartbeatResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.STREAMS_GROUP_HEARTBEAT;

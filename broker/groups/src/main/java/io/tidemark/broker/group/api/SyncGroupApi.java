@@ -17,7 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public record SyncGroupApi(GroupCoordinators groups)
         implements
-        ApiHandler<SyncGroupRequestData, SyncGroupResponseData> {
+            ApiHandler<SyncGroupRequestData, SyncGroupResponseData> {
     /** From this version on members send the protocol that they expect the group to use (KIP-559). */
     private static final short FIRST_WITH_PROTOCOL = 5;
 

@@ -44,7 +44,7 @@ import org.apache.kafka.common.resource.ResourceType;
 public record TxnOffsetCommitApi(GroupCoordinators groups, MetadataCache images,
         TransactionVerification verification)
         implements
-        ApiHandler<TxnOffsetCommitRequestData, TxnOffsetCommitResponseData> {
+            ApiHandler<TxnOffsetCommitRequestData, TxnOffsetCommitResponseData> {
     private static final short FIRST_WITH_LOADING = 2;
     private static final short FIRST_WITH_MEMBER = 3;
     private static final short FIRST_WITH_ABORTABLE = 4;

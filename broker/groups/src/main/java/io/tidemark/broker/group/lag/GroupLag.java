@@ -138,7 +138,8 @@ public final class GroupLag implements MetricSource {
     }
 
     /** Searches this broker's replicas, each on its shard; one that is damaged or offline has no results. */
-    private Map<TopicPartition, List<NextRecordTime>> search(Collection<Search> searches) throws InterruptedException {
+    private Map<TopicPartition, List<NextRecordTime>> search(Collection<Search> searches)
+            throws InterruptedException {
         Map<ShardReplicas, List<Search>> byShard = new HashMap<>();
         for (Search each : searches)
             byShard.computeIfAbsent(replicas.of(each.partition().topicPartition()), _ -> new ArrayList<>())

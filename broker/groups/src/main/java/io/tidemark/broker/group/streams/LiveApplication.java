@@ -59,7 +59,8 @@ final class LiveApplication {
                     all.add(new EndpointToPartitions()
                             .setUserEndpoint(new Endpoint().setHost(endpoint.host()).setPort(endpoint.port()))
                             .setActivePartitions(partitions(plan, tasks, TaskRole.ACTIVE))
-                            .setStandbyPartitions(partitions(plan, tasks, TaskRole.STANDBY, TaskRole.WARMUP)));
+                            .setStandbyPartitions(
+                                    partitions(plan, tasks, TaskRole.STANDBY, TaskRole.WARMUP)));
             });
             int epoch = all.isEmpty() ? 0 : Math.max(1, all.hashCode() & Integer.MAX_VALUE);
             return new Endpoints(group, plan, all, epoch);
@@ -80,7 +81,8 @@ final class LiveApplication {
             }
             List<TopicPartition> all = new ArrayList<>();
             partitions.forEach((topic, numbers) -> all
-                    .add(new TopicPartition().setTopic(topic).setPartitions(numbers.stream().sorted().toList())));
+                    .add(new TopicPartition().setTopic(topic)
+                            .setPartitions(numbers.stream().sorted().toList())));
             return all;
         }
 

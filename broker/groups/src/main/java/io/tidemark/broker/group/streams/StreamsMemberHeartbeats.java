@@ -243,7 +243,8 @@ record StreamsMemberHeartbeats(MetadataCache metadata, StreamsConfigs configs, S
     // ---- the response
 
     /** Tells the member what it has in the group as it is after the heartbeat, and why it perhaps has nothing. */
-    private StreamsHeartbeat.Result result(StoredStreamsGroup group, StreamsHeartbeat heartbeat, Planned planned,
+    private StreamsHeartbeat.Result result(StoredStreamsGroup group, StreamsHeartbeat heartbeat,
+            Planned planned,
             long nowMs) {
         String groupId = heartbeat.body().groupId();
         String memberId = heartbeat.body().memberId();

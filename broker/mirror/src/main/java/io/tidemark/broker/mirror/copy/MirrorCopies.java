@@ -153,7 +153,8 @@ public final class MirrorCopies {
         }
 
         /** Returns this shard's partitions, and adds the leaders of all partitions to {@code leaders}. */
-        private Set<CopyAssignment> assignments(MirrorChanged mirror, ClusterImage image, Set<Integer> leaders) {
+        private Set<CopyAssignment> assignments(MirrorChanged mirror, ClusterImage image,
+                Set<Integer> leaders) {
             Set<CopyAssignment> assigned = new LinkedHashSet<>();
             ClientPattern followsDeletes = ClientPattern.compile(mirror.getFollowDeletes());
             for (MirroredTopicChanged state : image.mirrors().topicsOf(mirror.getName())) {
@@ -164,7 +165,8 @@ public final class MirrorCopies {
                     PartitionImage partition = topic.partitions().get(number);
                     TopicIdPartition id = new TopicIdPartition(topic.id(), number, topic.name());
                     leaders.add(partition.leader());
-                    if (partition.leader() == brokerId && host.of(id.topicPartition()).equals(context.replicas()))
+                    if (partition.leader() == brokerId
+                            && host.of(id.topicPartition()).equals(context.replicas()))
                         assigned.add(new CopyAssignment(id, partition.leaderEpoch(),
                                 UuidValues.toUuid(state.getSourceTopicId()),
                                 matches(followsDeletes, topic.name())

@@ -100,7 +100,8 @@ record AccessSync(SyncRound round) {
     private NavigableSet<String> readNames(ResourceType type) {
         return round.source().brokerIds().stream().map(round.source()::broker)
                 .flatMap(broker -> switch (type) {
-                    case GROUP -> broker.listGroups().stream().map(ListGroupsResponseData.ListedGroup::groupId);
+                    case GROUP ->
+                        broker.listGroups().stream().map(ListGroupsResponseData.ListedGroup::groupId);
                     case TRANSACTIONAL_ID ->
                         broker.listTransactionalIds(new ListTransactionsRequestData()).stream();
                     default -> Stream.<String>empty();

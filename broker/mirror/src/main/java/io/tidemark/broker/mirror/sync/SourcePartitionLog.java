@@ -82,7 +82,8 @@ public final class SourcePartitionLog implements ComparedLog {
                 .applyAsLong(0))
             pause(Math.min(waitMs, MAX_THROTTLE_STEP_MS));
         // As when copying, only Kafka proves a gap by an empty response.
-        if (!bytes.hasRemaining() && isCompacted && data.preferredReadReplica() < 0 && broker.connection().isKafka())
+        if (!bytes.hasRemaining() && isCompacted && data.preferredReadReplica() < 0
+                && broker.connection().isKafka())
             return new EmptyBelow(data.lastStableOffset());
         return new ServedBatches(BatchCursor.of(data));
     }

@@ -377,7 +377,8 @@ final class SyncRound {
      * The part of a round that lists what the operator must carry over: SCRAM users, delegation tokens, group configs.
      */
     private record UncopiedState(SourceAdmin.Broker source, ClusterImage image, SyncFindings findings) {
-        private static final byte GROUP_RESOURCE = org.apache.kafka.common.config.ConfigResource.Type.GROUP.id();
+        private static final byte GROUP_RESOURCE = org.apache.kafka.common.config.ConfigResource.Type.GROUP
+                .id();
 
         void list(MirrorChanged mirror) {
             if (mirror.getCopiesAccess() && source.supports(ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS))

@@ -101,7 +101,8 @@ public record Gateway(int nodeId, Shard loop, Executor workers, Clock clock, Use
             RestError error = RestError.of(failure);
             return error.isTemporary() && error.retryAfterMs() <= MAX_QUOTA_DELAY_MS
                     && nowMs() - startMs < RETRY_TIMEOUT_MS
-                            ? backOff(query, error, startMs).thenCompose(_ -> retrying(query, action, startMs))
+                            ? backOff(query, error, startMs)
+                                    .thenCompose(_ -> retrying(query, action, startMs))
                             : failedFuture(error);
         });
     }

@@ -290,7 +290,8 @@ final class QueueReceiver {
                 RequestQueue open = link == null ? connect(request) : link;
                 request.setGroupId(group).setMemberId(memberId).setShareSessionEpoch(epoch);
                 epoch = ShareRequestMetadata.nextEpoch(epoch);
-                return gateway.links().send(open, led.leader(), VERSION, request, ShareFetchResponseData.class);
+                return gateway.links().send(open, led.leader(), VERSION, request,
+                        ShareFetchResponseData.class);
             }).thenApply(response -> {
                 RestError.check(response.errorCode(), response.errorMessage());
                 return response;
@@ -368,7 +369,8 @@ final class QueueReceiver {
         private void pause(RestError error) {
             gateway.metrics().countRetry();
             gateway.routes().forget(topic);
-            gateway.loop().schedule(Math.max(PAUSE_MS, error.retryAfterMs()), () -> enter(SessionState.READY));
+            gateway.loop().schedule(Math.max(PAUSE_MS, error.retryAfterMs()),
+                    () -> enter(SessionState.READY));
             enter(SessionState.PAUSED);
         }
 

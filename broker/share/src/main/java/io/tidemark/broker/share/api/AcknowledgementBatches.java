@@ -115,7 +115,8 @@ final class AcknowledgementBatches {
         else if (partitions.isHandedOver(found))
             callback.accept(Errors.NOT_LEADER_OR_FOLLOWER);
         else
-            partitions.dispatch(found, on -> on.acknowledge(partition.groupId(), session, found, all, callback),
+            partitions.dispatch(found,
+                    on -> on.acknowledge(partition.groupId(), session, found, all, callback),
                     () -> callback.accept(Errors.REQUEST_TIMED_OUT));
     }
 }

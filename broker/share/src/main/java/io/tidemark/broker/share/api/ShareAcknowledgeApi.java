@@ -43,7 +43,7 @@ import org.apache.kafka.common.resource.ResourceType;
 public record ShareAcknowledgeApi(Supplier<ClusterImage> images, ShareSessions sessions,
         SharePartitions partitions)
         implements
-        ApiHandler<ShareAcknowledgeRequestData, ShareAcknowledgeResponseData> {
+            ApiHandler<ShareAcknowledgeRequestData, ShareAcknowledgeResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.SHARE_ACKNOWLEDGE;

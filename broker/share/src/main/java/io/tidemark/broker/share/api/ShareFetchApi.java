@@ -63,7 +63,8 @@ import org.apache.kafka.common.requests.ShareRequestMetadata;
 public record ShareFetchApi(Supplier<ClusterImage> images, ShareSessions sessions, SharePartitions partitions,
         TopicRights rights, int maxBytes)
         implements
-        ApiHandler<ShareFetchRequestData, ShareFetchResponseData>, ConnectionObserver {
+            ApiHandler<ShareFetchRequestData, ShareFetchResponseData>,
+            ConnectionObserver {
     private static final byte BATCH_OPTIMIZED = 0;
     private static final byte RECORD_LIMIT = 1;
 
@@ -315,8 +316,10 @@ public record ShareFetchApi(Supplier<ClusterImage> images, ShareSessions session
                     .setErrorCode(records.error().code())
                     .setErrorMessage(records.error() == Errors.UNKNOWN_SERVER_ERROR ? NO_STATE : null)
                     .setRecords(
-                            records.region() == null ? MemoryRecords.EMPTY : new SegmentRegion(records.region()))
-                    .setAcquiredRecords(records.acquired().stream().map(ShareFetchAnswer::toResponse).toList()));
+                            records.region() == null ? MemoryRecords.EMPTY
+                                    : new SegmentRegion(records.region()))
+                    .setAcquiredRecords(
+                            records.acquired().stream().map(ShareFetchAnswer::toResponse).toList()));
             ShareFetchResponseData response = new ShareFetchResponseData()
                     .setAcquisitionLockTimeoutMs(partitions.lockMs(groupId));
             LeaderHints hints = new LeaderHints(
@@ -334,7 +337,8 @@ public record ShareFetchApi(Supplier<ClusterImage> images, ShareSessions session
 
         private static PartitionData part(Map<SharePartitionId, PartitionData> parts, SharePartitionId id) {
             return parts.computeIfAbsent(id,
-                    _ -> new PartitionData().setPartitionIndex(id.partition()).setRecords(MemoryRecords.EMPTY));
+                    _ -> new PartitionData().setPartitionIndex(id.partition())
+                            .setRecords(MemoryRecords.EMPTY));
         }
 
         private static AcquiredRecords toResponse(AcquiredRange range) {
@@ -342,7 +346,8 @@ public record ShareFetchApi(Supplier<ClusterImage> images, ShareSessions session
                     .setDeliveryCount((short) Math.min(range.deliveryCount(), Short.MAX_VALUE));
         }
 
-        private static ShareFetchableTopicResponse topic(ShareFetchResponseData response, SharePartitionId id) {
+        private static ShareFetchableTopicResponse topic(ShareFetchResponseData response,
+                SharePartitionId id) {
             ShareFetchableTopicResponse topic = response.responses().find(id.topicId());
             if (topic != null)
                 return topic;

@@ -213,7 +213,8 @@ public final class DeadLetterWriter implements DeadLetters {
         private static final int READ_BYTES = 1 << 20;
 
         /** The errors with which a leader will never take a batch as it is. */
-        private static final Set<Errors> REFUSALS = Set.of(Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE,
+        private static final Set<Errors> REFUSALS = Set.of(Errors.MESSAGE_TOO_LARGE,
+                Errors.RECORD_LIST_TOO_LARGE,
                 Errors.INVALID_RECORD, Errors.INVALID_TIMESTAMP);
 
         private final TopicIdPartition partition;

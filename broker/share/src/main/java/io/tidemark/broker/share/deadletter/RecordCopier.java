@@ -5,10 +5,8 @@ import io.tidemark.replication.fetch.LogScanner;
 import io.tidemark.replication.fetch.LogScanner.Advanced;
 import io.tidemark.replication.fetch.LogScanner.AtEnd;
 import io.tidemark.replication.fetch.LogScanner.Loaded;
-import io.tidemark.replication.fetch.LogScanner.Unavailable;
 import io.tidemark.replication.fetch.LogScanner.Unreadable;
 import io.tidemark.replication.fetch.LogScanner.Unrepaired;
-import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;
@@ -62,22 +60,19 @@ final class RecordCopier implements LogScanner.Visitor {
 
     /** Returns the offset up to which the contents are known after a read; the first wanted one if none is. */
     long endOffset(TopicPartition source, Loaded result) {
-        return switch (result) {
-            case Advanced(long next) -> isDone() ? nextOffset : Math.max(nextOffset, next);
-            case AtEnd _ -> wanted.last() + 1;
-            case Unrepaired(Damage damage, boolean isFinal) when isFinal -> {
-                LOG.warn("The dead letter for {} at offset {} has no key and value: {}", source,
-                        wanted.first(), damage);
-                // The records after it may be in intact batches.
-                yield wanted.first() + 1;
-            }
-            case Unreadable(String why) -> {
-                LOG.warn("Failed to read the records of {} from offset {}: {}", source, wanted.first(), why);
-                yield wanted.first();
-            }
-            case Unrepaired _ -> wanted.first();
-            case Unavailable _ -> wanted.first();
-        };
+        if (result instanceof Advanced(long next))
+            return isDone() ? nextOffset : Math.max(nextOffset, next);
+        if (result instanceof AtEnd)
+            return wanted.last() + 1;
+        if (result instanceof Unrepaired unrepaired && unrepaired.isFinal()) {
+            LOG.warn("The dead letter for {} at offset {} has no key and value: {}", source, wanted.first(),
+                    unrepaired.damage());
+            // The records after it may be in intact batches.
+            return wanted.first() + 1;
+        }
+        if (result instanceof Unreadable(String why))
+            LOG.warn("Failed to read the records of {} from offset {}: {}", source, wanted.first(), why);
+        return wanted.first();
     }
 
     /** Returns whether the first wanted record is too large, so that nothing is known. */

@@ -152,7 +152,8 @@ final class FetchReads {
 
         private final RecordAdmission admission = records.admission();
         private final Decoders decoders = ports.decoders();
-        private final DecodedLog decoded = new DecodedLog(log, ports.shard(), decoders, this::admitAll, onMore);
+        private final DecodedLog decoded = new DecodedLog(log, ports.shard(), decoders, this::admitAll,
+                onMore);
         private final boolean isReadCommitted = ports.rules().isReadCommitted(groupId);
 
         /** The first ready record that the last delivery has passed over, since it is not in the cache. */
@@ -204,7 +205,8 @@ final class FetchReads {
                 return laterAgain();
             isFull = admission.next(rules).isEmpty();
             Obstacle obstacle = readOn(rules);
-            return taken != null || obstacle == null ? taken : onNoRecords(obstacle.result(), obstacle.offset());
+            return taken != null || obstacle == null ? taken
+                    : onNoRecords(obstacle.result(), obstacle.offset());
         }
 
         private @Nullable TakenRecords takeReady(Acquisition wish, int maxBytes, DeliveryRules rules) {
@@ -307,7 +309,8 @@ final class FetchReads {
 
         private @Nullable Obstacle read(long offset, int offsets) {
             ReadResult result = offset == NONE ? null : decoded.read(offset, offsets, isReadCommitted);
-            return result == null || result instanceof ReadResult.Nothing ? null : new Obstacle(offset, result);
+            return result == null || result instanceof ReadResult.Nothing ? null
+                    : new Obstacle(offset, result);
         }
     }
 }

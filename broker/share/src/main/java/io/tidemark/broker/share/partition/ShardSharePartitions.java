@@ -172,7 +172,8 @@ public final class ShardSharePartitions {
         // A new leader takes a record that it has not given out yet for an invalid request.
         BiConsumer<List<Long>, Consumer<Errors>> apply = (some, callback) -> acknowledge(groupId, owner, id,
                 some.stream().map(offset -> new Acknowledgement(offset, offset, type)).toList(),
-                error -> callback.accept(error == Errors.INVALID_REQUEST ? Errors.INVALID_RECORD_STATE : error));
+                error -> callback
+                        .accept(error == Errors.INVALID_REQUEST ? Errors.INVALID_RECORD_STATE : error));
         // A session's acknowledgement below the start offset would be confirmed without effect.
         SharePartition partition = open.get(key(groupId, id));
         long startOffset = partition == null ? 0 : partition.startOffset();
@@ -188,7 +189,8 @@ public final class ShardSharePartitions {
     /** Goes backwards, so that the start offset does not pass a record before its turn. */
     private static void acknowledgeEach(List<Long> offsets, BiConsumer<List<Long>, Consumer<Errors>> apply,
             Consumer<LongFunction<Errors>> done) {
-        FanOut.<Long, Errors>run(offsets.reversed(), (offset, result) -> apply.accept(List.of(offset), result),
+        FanOut.<Long, Errors>run(offsets.reversed(),
+                (offset, result) -> apply.accept(List.of(offset), result),
                 results -> done.accept(offset -> {
                     int index = Collections.binarySearch(offsets, offset);
                     return index < 0 ? Errors.INVALID_RECORD_STATE : results.reversed().get(index);

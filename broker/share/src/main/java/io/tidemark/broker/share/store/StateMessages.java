@@ -60,7 +60,8 @@ record StateMessages<T>(short version, BiFunction<String, List<StateRequest<T>>,
                     .forEach(topic -> topic.partitions().forEach(each -> results.add(topic.topicId(),
                             each.partition(), Errors.forCode(each.errorCode())))),
             error -> error);
-    static final StateMessages<SummaryResult> SUMMARIZE = new StateMessages<>((short) 1, StateMessages::summarize,
+    static final StateMessages<SummaryResult> SUMMARIZE = new StateMessages<>((short) 1,
+            StateMessages::summarize,
             (response, results) -> ((ReadShareGroupStateSummaryResponseData) response).results()
                     .forEach(topic -> topic.partitions().forEach(each -> results.add(topic.topicId(),
                             each.partition(), result(each)))),

@@ -156,7 +156,8 @@ final class DeadLetterFixture {
             throw new AssertionError("a transactional batch");
         }, (_, _) -> {
             throw new AssertionError("no topic validates schemas");
-        }, ScheduleValidation.UNSUPPORTED, SpareThreads.NONE, (_, _, _, _, callback) -> callback.accept(null)));
+        }, ScheduleValidation.UNSUPPORTED, SpareThreads.NONE,
+                (_, _, _, _, callback) -> callback.accept(null)));
         writer = new DeadLetterWriter(shard, images, replicas,
                 new TopicCreator((_, _, body, _, _, callback) -> {
                     created.add(body);

@@ -32,7 +32,7 @@ import org.apache.kafka.common.resource.ResourceType;
 public record AddOffsetsToTxnApi(TransactionCoordinators transactions, Supplier<ClusterImage> images,
         TopicCreator creator)
         implements
-        ApiHandler<AddOffsetsToTxnRequestData, AddOffsetsToTxnResponseData> {
+            ApiHandler<AddOffsetsToTxnRequestData, AddOffsetsToTxnResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.ADD_OFFSETS_TO_TXN;

@@ -43,7 +43,7 @@ import org.apache.kafka.common.resource.ResourceType;
  */
 public record AddPartitionsToTxnApi(TransactionCoordinators transactions, Supplier<ClusterImage> images)
         implements
-        ApiHandler<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> {
+            ApiHandler<AddPartitionsToTxnRequestData, AddPartitionsToTxnResponseData> {
     /** The first version that brokers send, and clients do not (KIP-890). */
     private static final short FIRST_OF_BROKERS = 4;
 

@@ -24,9 +24,8 @@ import org.apache.kafka.common.resource.ResourceType;
 /** DescribeTransactions (key 65), version 0: the state of transactions by transactional id (KIP-664). */
 public record DescribeTransactionsApi(TransactionCoordinators transactions)
         implements
-        ApiHandler<DescribeTransactionsRequestData, DescribeTransactionsResponseData> {
-    private static final AccessRule<DescribeTransactionsRequestData, DescribeTransactionsResponseData> OF_IDS =
-            new NamedResourcesRule<>(
+            ApiHandler<DescribeTransactionsRequestData, DescribeTransactionsResponseData> {
+    private static final AccessRule<DescribeTransactionsRequestData, DescribeTransactionsResponseData> OF_IDS = new NamedResourcesRule<>(
             AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID,
             new Requested<>(DescribeTransactionsRequestData::transactionalIds, (String id) -> id),
             Answered.list(DescribeTransactionsResponseData::new,

@@ -17,7 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public record EndTxnApi(TransactionCoordinators transactions)
         implements
-        ApiHandler<EndTxnRequestData, EndTxnResponseData> {
+            ApiHandler<EndTxnRequestData, EndTxnResponseData> {
     @Override
     public ApiKeys key() {
         return ApiKeys.END_TXN;

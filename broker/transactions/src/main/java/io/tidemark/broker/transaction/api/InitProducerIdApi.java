@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record InitProducerIdApi(ProducerIdBlocks ids, TransactionCoordinators transactions)
         implements
-        ApiHandler<InitProducerIdRequestData, InitProducerIdResponseData> {
+            ApiHandler<InitProducerIdRequestData, InitProducerIdResponseData> {
     private static final long NO_ID = -1;
     private static final short NO_EPOCH = -1;
 

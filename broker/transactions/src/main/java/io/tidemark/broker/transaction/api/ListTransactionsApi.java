@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ListTransactionsApi(TransactionCoordinators transactions)
         implements
-        ApiHandler<ListTransactionsRequestData, ListTransactionsResponseData> {
+            ApiHandler<ListTransactionsRequestData, ListTransactionsResponseData> {
     /** The most transactions in a response. A shard encodes it, and counts as stuck if that takes a second. */
     private static final int MAX_LISTED = 250_000;
     /** The size of a pattern times the length of all ids. It admits a usual pattern on millions of ids. */

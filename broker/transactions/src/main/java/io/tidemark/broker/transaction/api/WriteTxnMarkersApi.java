@@ -36,7 +36,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public record WriteTxnMarkersApi(MarkerAppends markers)
         implements
-        ApiHandler<WriteTxnMarkersRequestData, WriteTxnMarkersResponseData> {
+            ApiHandler<WriteTxnMarkersRequestData, WriteTxnMarkersResponseData> {
     /** One marker for one partition, and its result in the response. */
     private record MarkerAppend(TopicPartition partition, TransactionEnd end,
             WritableTxnMarkerPartitionResult result) {}

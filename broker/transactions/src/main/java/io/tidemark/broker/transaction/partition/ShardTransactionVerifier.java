@@ -347,7 +347,8 @@ final class ShardTransactionVerifier {
                 partitions.forEach(each -> results.put(each, error));
             response.resultsByTransaction().forEach(transaction -> transaction.topicResults()
                     .forEach(topic -> topic.resultsByPartition()
-                            .forEach(each -> results.put(new TopicPartition(topic.name(), each.partitionIndex()),
+                            .forEach(each -> results.put(
+                                    new TopicPartition(topic.name(), each.partitionIndex()),
                                     translate(Errors.forCode(each.partitionErrorCode()))))));
             return results;
         }
@@ -357,7 +358,8 @@ final class ShardTransactionVerifier {
          */
         private static Errors translate(Errors error) {
             return switch (error) {
-                case UNKNOWN_TOPIC_OR_PARTITION, OPERATION_NOT_ATTEMPTED -> Errors.COORDINATOR_LOAD_IN_PROGRESS;
+                case UNKNOWN_TOPIC_OR_PARTITION, OPERATION_NOT_ATTEMPTED ->
+                    Errors.COORDINATOR_LOAD_IN_PROGRESS;
                 default -> error;
             };
         }

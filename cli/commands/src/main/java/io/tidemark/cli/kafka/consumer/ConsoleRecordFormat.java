@@ -104,7 +104,8 @@ final class ConsoleRecordFormat {
          */
         ContentFormat(String what, Map<String, String> properties) throws CommandException {
             this.what = what;
-            this.nullLiteral = properties.getOrDefault("null.literal", "null").getBytes(StandardCharsets.UTF_8);
+            this.nullLiteral = properties.getOrDefault("null.literal", "null")
+                    .getBytes(StandardCharsets.UTF_8);
             String property = what + ".deserializer";
             String name = properties.get(property);
             this.deserializer = name == null ? null : create(name, property + ".", properties);

@@ -234,7 +234,8 @@ public final class KafkaConsumerGroups extends ConnectingCommand implements Opti
                     .forEach((partition, offset) -> after.put(partition, new OffsetAndMetadata(offset)));
             if (execute)
                 group.write(after);
-            after.forEach((partition, next) -> all.add(new NewOffset(group.group(), partition, next.offset())));
+            after.forEach(
+                    (partition, next) -> all.add(new NewOffset(group.group(), partition, next.offset())));
         }
         if (!execute && !dryRun)
             err().println("Nothing was changed; add --execute to apply");
@@ -254,7 +255,8 @@ public final class KafkaConsumerGroups extends ConnectingCommand implements Opti
             StoredOffsets group = StoredOffsets.of(client, name);
             if (group.isShareGroup())
                 throw new CommandException(
-                        "The group '" + name + "' is a share group; 'tidemark groups reset' sets its offsets");
+                        "The group '" + name
+                                + "' is a share group; 'tidemark groups reset' sets its offsets");
             if (group.members() > 0)
                 throw new CommandException("The group '" + name + "' has active members; stop them first");
             all.add(group);

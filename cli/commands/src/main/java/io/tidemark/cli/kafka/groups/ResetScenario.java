@@ -57,7 +57,8 @@ final class ResetScenario {
      *
      * @param topics the values of {@code --topic}; empty for all topics in which the group has offsets
      */
-    Map<TopicPartition, Long> offsets(StoredOffsets group, List<String> topics, LogOffsets log, PrintWriter err)
+    Map<TopicPartition, Long> offsets(StoredOffsets group, List<String> topics, LogOffsets log,
+            PrintWriter err)
             throws CommandException {
         if (file != null)
             return nearest(log, read(file, group.group()), err);
@@ -69,7 +70,8 @@ final class ResetScenario {
                     "--to-offset, --to-earliest and --to-latest set one"), err);
         Long offset = toOffset;
         if (offset != null)
-            return nearest(log, partitions.stream().collect(Collectors.toMap(each -> each, _ -> offset)), err);
+            return nearest(log, partitions.stream().collect(Collectors.toMap(each -> each, _ -> offset)),
+                    err);
         if (!toCurrent)
             return log.at(position(), partitions);
         Map<TopicPartition, Long> offsets = new HashMap<>(log.latest(partitions));

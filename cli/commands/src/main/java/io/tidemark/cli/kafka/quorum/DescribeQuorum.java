@@ -64,7 +64,8 @@ final class DescribeQuorum extends ConsoleCommand {
 
         void printStatus(String clusterId, PrintWriter out) throws CommandException {
             ReplicaState leader = leader();
-            ReplicaState last = quorum.voters().stream().min(Comparator.comparingLong(ReplicaState::logEndOffset))
+            ReplicaState last = quorum.voters().stream()
+                    .min(Comparator.comparingLong(ReplicaState::logEndOffset))
                     .orElse(leader);
             out.println("ClusterId:              " + clusterId);
             out.println("LeaderId:               " + quorum.leaderId());
@@ -88,7 +89,8 @@ final class DescribeQuorum extends ConsoleCommand {
                 return 0;
             OptionalLong leaderMs = leader.lastCaughtUpTimestamp();
             OptionalLong lastMs = last.lastCaughtUpTimestamp();
-            return leaderMs.isPresent() && lastMs.isPresent() ? leaderMs.getAsLong() - lastMs.getAsLong() : -1;
+            return leaderMs.isPresent() && lastMs.isPresent() ? leaderMs.getAsLong() - lastMs.getAsLong()
+                    : -1;
         }
 
         private String nodes(List<ReplicaState> replicas) {
@@ -102,7 +104,8 @@ final class DescribeQuorum extends ConsoleCommand {
                     : node.endpoints().stream().map(endpoint -> "\"" + endpoint + "\"")
                             .collect(Collectors.joining(", ", ", \"endpoints\": [", "]"));
             return "{\"id\": " + replica.replicaId() + ", \"directoryId\": "
-                    + (directoryId.equals(Uuid.ZERO_UUID) ? "null" : "\"" + directoryId + "\"") + endpoints + "}";
+                    + (directoryId.equals(Uuid.ZERO_UUID) ? "null" : "\"" + directoryId + "\"") + endpoints
+                    + "}";
         }
 
         void printReplication(boolean humanReadable, PrintWriter out) throws CommandException {

@@ -165,7 +165,8 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
     /** Prints the reassignments that are under way. */
     private void list(ClusterClient client) throws CommandException {
         Map<TopicPartition, PartitionReassignment> all = new Reassignments(client).all();
-        out().println(all.isEmpty() ? "No partition reassignments found." : "Current partition reassignments:");
+        out().println(
+                all.isEmpty() ? "No partition reassignments found." : "Current partition reassignments:");
         sorted(all).forEach((partition, each) -> out().println(ongoing(partition, each)));
     }
 
@@ -211,7 +212,8 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
         if (!observed.reassignments().isEmpty() && !isAdditional)
             throw new CommandException(
                     "Other reassignments are in progress (see --list); add --additional to start these too");
-        observed.layout().requireTopics(targets.keySet().stream().map(TopicPartition::topic).toList(), client);
+        observed.layout().requireTopics(targets.keySet().stream().map(TopicPartition::topic).toList(),
+                client);
         List<PlannedMove> moves = moves(observed, targets);
         requireRunning(observed.layout(), moves.stream().flatMap(each -> each.adding().stream())
                 .collect(Collectors.toCollection(TreeSet::new)));
@@ -260,7 +262,8 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
     }
 
     /** Limits the copies of new moves and of those that are under way. */
-    private void limit(ClusterClient client, ObservedLayout observed, List<PlannedMove> moves, long bytesPerSecond)
+    private void limit(ClusterClient client, ObservedLayout observed, List<PlannedMove> moves,
+            long bytesPerSecond)
             throws CommandException {
         Map<TopicPartition, PlannedMove> all = new HashMap<>();
         observed.reassignments().forEach(
@@ -282,8 +285,9 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
                     current == null ? null : current.replicas(), target));
         });
         if (observed.reassignments().isEmpty() && !keepsThrottle)
-            removeThrottle(client, targets.keySet().stream().filter(each -> observed.layout().partition(each) != null)
-                    .collect(Collectors.toSet()));
+            removeThrottle(client,
+                    targets.keySet().stream().filter(each -> observed.layout().partition(each) != null)
+                            .collect(Collectors.toSet()));
     }
 
     /** Ends those reassignments that are under way. */
@@ -298,8 +302,10 @@ public final class KafkaReassignPartitions extends ConsoleCommand implements Opt
             removeThrottle(client, partitions);
     }
 
-    private static void removeThrottle(ClusterClient client, Set<TopicPartition> partitions) throws CommandException {
-        new CopyThrottle(client).remove(partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet()));
+    private static void removeThrottle(ClusterClient client, Set<TopicPartition> partitions)
+            throws CommandException {
+        new CopyThrottle(client)
+                .remove(partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet()));
     }
 
     // ---- the texts of Kafka's tool that scripts parse

@@ -229,7 +229,8 @@ final class HistoryFile implements AutoCloseable {
             }
         }
 
-        private static List<OperationStep> readSteps(JsonParser json, StepParser stepParser) throws IOException {
+        private static List<OperationStep> readSteps(JsonParser json, StepParser stepParser)
+                throws IOException {
             List<OperationStep> read = new ArrayList<>(1);
             StepParser.expect(json, JsonToken.START_ARRAY);
             while (json.nextToken() != JsonToken.END_ARRAY)

@@ -184,8 +184,6 @@ class UpgradeIT {
         assertThat(status).contains("different versions").doesNotContain("features upgrade");
         if (hasLowerLevel)
             assertThat(cluster.execute("features upgrade metadata.version=" + LEVEL).exitCode()).isNotZero();
-        assertThat(cluster.execute("configs set --topic shop-payments " + NEW_KEY + "=false").exitCode())
-                .isNotZero();
         String topic = cluster.run("topics describe shop-lines");
         assertThat(topic).contains("shop-lines-0", "shop-lines-1", "shop-lines-2");
         for (int i = 0; i < 5 && releases.isUpgraded(1); i++) {

@@ -5,7 +5,6 @@ import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.replica.LocalReplica;
-import io.tidemark.replication.replica.LogJobs;
 import io.tidemark.replication.space.Room;
 import java.nio.ByteBuffer;
 import java.util.Objects;
@@ -18,20 +17,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderMirroring {
     private final LocalReplica local;
-    private final CurrentRole role;
-    private final LogJobs jobs;
+    private final Partition replica;
     private final Leader leader;
 
-    LeaderMirroring(LocalReplica local, CurrentRole role, LogJobs jobs, Leader leader) {
+    LeaderMirroring(Partition replica, LocalReplica local, Leader leader) {
         this.local = local;
-        this.role = role;
-        this.jobs = jobs;
+        this.replica = replica;
         this.leader = leader;
     }
 
     /** Returns whether the leader epoch lasts, and no job holds the log. */
     public boolean isLeading() {
-        return leader.equals(role.get()) && !jobs.isLogHeld() && !local.log().isOffline();
+        return leader.equals(replica.role()) && !replica.isLogHeld() && !local.log().isOffline();
     }
 
     public int leaderEpoch() {
@@ -67,27 +64,27 @@ public final class LeaderMirroring {
      * @return why none of them was appended, or null
      */
     public @Nullable String append(ByteBuffer batches) {
-        return role.<@Nullable String>serve(_ -> {
+        return replica.<@Nullable String>serve(_ -> {
             if (leader.appends().appendCopied(batches) instanceof AppendOutcome.Refused refused)
                 return refused.message();
-            role.joinTurn();
+            replica.joinTurn();
             return null;
         }, Errors::message);
     }
 
     /** Deletes the records below an offset, as far as they are committed. */
     public void deleteBelow(long offset) {
-        role.guarded(() -> leader.mirror().deleteBelow(offset));
+        replica.guarded(() -> leader.mirror().deleteBelow(offset));
     }
 
     /** Returns whether {@link #lastBatch} would wait for the disk; the batch is then loaded. */
     public boolean isLastBatchLoading() {
-        return role.serve(_ -> log().attempt(local.pendingReader("mirrors", true),
+        return replica.serve(_ -> log().attempt(local.pendingReader("mirrors", true),
                 () -> log().lastBatchHeader() != null) == null, _ -> false);
     }
 
     /** Returns the header of the batch with the last offset; null if the log has none, or cannot read it. */
     public @Nullable RecordBatch lastBatch() {
-        return role.<@Nullable RecordBatch>serve(_ -> log().lastBatchHeader(), _ -> null);
+        return replica.<@Nullable RecordBatch>serve(_ -> log().lastBatchHeader(), _ -> null);
     }
 }

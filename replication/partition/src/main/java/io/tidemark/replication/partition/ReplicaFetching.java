@@ -1,6 +1,5 @@
 package io.tidemark.replication.partition;
 
-import io.tidemark.common.port.Shard;
 import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.replica.LogJobs;
 import io.tidemark.replication.request.FetchPosition;
@@ -12,19 +11,17 @@ import org.jspecify.annotations.Nullable;
  * roles, since a truncation ends one follower and continues with the next. Owned by the shard.
  */
 public final class ReplicaFetching {
-    private final Shard shard;
     private final LocalReplica local;
     private final ReplicaTraffic traffic;
-    private final CurrentRole role;
+    private final Partition replica;
     private final LogJobs jobs;
     private final TieredRestart tieredRestart;
 
-    ReplicaFetching(Shard shard, LocalReplica local, ReplicaTraffic traffic, CurrentRole role, LogJobs jobs,
+    ReplicaFetching(Partition replica, LocalReplica local, ReplicaTraffic traffic, LogJobs jobs,
             TieredRestart tieredRestart) {
-        this.shard = shard;
         this.local = local;
         this.traffic = traffic;
-        this.role = role;
+        this.replica = replica;
         this.jobs = jobs;
         this.tieredRestart = tieredRestart;
     }
@@ -49,24 +46,24 @@ public final class ReplicaFetching {
 
     /** Writes the batches of an earlier response in this turn, and returns the position that the next must continue. */
     public @Nullable FetchPosition writeStaged() {
-        shard.requireOwner(local.id());
-        if (role.get() instanceof Follower follower)
-            role.guarded(follower::endTurn);
+        replica.shard().requireOwner(local.id());
+        if (replica.role() instanceof Follower follower)
+            replica.guarded(follower::endTurn);
         Follower follower = follower();
         return follower == null ? null : follower.logEnd();
     }
 
     /** Returns the follower, unless the replica has another role or its log cannot be used now. */
     private @Nullable Follower follower() {
-        shard.requireOwner(local.id());
-        return role.get() instanceof Follower follower && !local.log().isOffline() && !jobs.isLogHeld()
+        replica.shard().requireOwner(local.id());
+        return replica.role() instanceof Follower follower && !local.log().isOffline() && !jobs.isLogHeld()
                 ? follower
                 : null;
     }
 
     /** Returns for how many milliseconds its disk or the throttle suspends its fetches, or 0. */
     public long throttledMs() {
-        if (!(role.get() instanceof Follower follower))
+        if (!(replica.role() instanceof Follower follower))
             return 0;
         if (!follower.hasRoom())
             return Follower.ROOM_CHECK_MS;
@@ -81,12 +78,12 @@ public final class ReplicaFetching {
      *     later, or, after an error, the fetcher retries after a backoff
      */
     public boolean fetched(FetchPosition position, LeaderResponse response) {
-        shard.requireOwner(local.id());
+        replica.shard().requireOwner(local.id());
         traffic.receivedFromLeader(response.records().remaining());
         // Followers get twice a client's rate, so that they can catch up.
-        if (role.get() instanceof Follower follower)
+        if (replica.role() instanceof Follower follower)
             local.chargeDisk(follower.diskWriter(), response.records().remaining() / 2);
-        return role.serve(now -> now instanceof Follower follower && !jobs.isLogHeld()
+        return replica.serve(now -> now instanceof Follower follower && !jobs.isLogHeld()
                 && step(follower, follower.fetched(position, response)), _ -> false);
     }
 
@@ -95,14 +92,14 @@ public final class ReplicaFetching {
             case FollowerStep.Continue _ -> {
                 return follower.isReady();
             }
-            case FollowerStep.Write _ -> role.joinTurn();
+            case FollowerStep.Write _ -> replica.joinTurn();
             case FollowerStep.TruncateTo(long offset) -> {
                 LossReporting.onTruncation(local, follower.registration(), offset);
-                role.settle();
-                jobs.truncateTo(offset, role::applyNewest);
+                replica.settle();
+                jobs.truncateTo(offset, replica::applyNewest);
             }
             case FollowerStep.RestartAt(long offset, LeaderResponse response) -> {
-                role.settle();
+                replica.settle();
                 jobs.restartAt(offset, null, () -> restarted(follower.leaderEpoch(), response));
             }
             case FollowerStep.RestartFromStore(long leaderStart) ->
@@ -113,8 +110,8 @@ public final class ReplicaFetching {
 
     /** Appends the response that caused the restart, unless the leader epoch has changed meanwhile. */
     private void restarted(int leaderEpoch, @Nullable LeaderResponse response) {
-        role.applyNewest();
-        if (response != null && role.get() instanceof Follower next && next.leaderEpoch() == leaderEpoch)
-            role.guarded(() -> step(next, next.append(response)));
+        replica.applyNewest();
+        if (response != null && replica.role() instanceof Follower next && next.leaderEpoch() == leaderEpoch)
+            replica.guarded(() -> step(next, next.append(response)));
     }
 }

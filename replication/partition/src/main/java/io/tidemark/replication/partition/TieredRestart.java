@@ -32,7 +32,7 @@ final class TieredRestart {
 
     private final ReplicaContext context;
     private final LocalReplica local;
-    private final CurrentRole role;
+    private final Partition replica;
     private final LogJobs jobs;
     private @Nullable Backoff backoff;
 
@@ -47,10 +47,10 @@ final class TieredRestart {
     private int marked = Integer.MIN_VALUE;
     private boolean isMarking;
 
-    TieredRestart(ReplicaContext context, LocalReplica local, CurrentRole role, LogJobs jobs) {
+    TieredRestart(ReplicaContext context, LocalReplica local, Partition replica, LogJobs jobs) {
         this.context = context;
         this.local = local;
-        this.role = role;
+        this.replica = replica;
         this.jobs = jobs;
     }
 
@@ -67,15 +67,15 @@ final class TieredRestart {
         int leaderEpoch = follower.leaderEpoch();
         Runnable fetchAgain = () -> later(tier, () -> {
             follower.stopAwaitingStore();
-            if (follower.equals(role.get()) && !jobs.isLogHeld())
-                role.resume();
+            if (follower.equals(replica.role()) && !jobs.isLogHeld())
+                replica.resume();
         });
         follower.awaitStore();
         tier.transfers().run(
                 () -> RestartPoint.ofFollower(tier.store(), local.remoteLocation(), leaderEpoch,
                         leaderStartOffset),
                 found -> {
-                    if (found.isPresent() && follower.equals(role.get()) && !jobs.isLogHeld())
+                    if (found.isPresent() && follower.equals(replica.role()) && !jobs.isLogHeld())
                         restart(found.get());
                     else
                         fetchAgain.run();
@@ -108,7 +108,7 @@ final class TieredRestart {
     private void examine(PartitionRegistration next, boolean isKnownEmpty) {
         ShardTier tier = context.tier();
         int leaderEpoch = next.leaderEpoch();
-        if (askedEpoch != leaderEpoch || role.isOffline())
+        if (askedEpoch != leaderEpoch || replica.isOffline())
             return;
         if (tier != null && isKnownEmpty)
             crossCheck(tier, leaderEpoch);
@@ -125,7 +125,7 @@ final class TieredRestart {
     private void crossCheck(ShardTier tier, int leaderEpoch) {
         AtomicBoolean isDecided = new AtomicBoolean();
         Consumer<Boolean> decide = hasRecords -> {
-            if (isDecided.getAndSet(true) || askedEpoch != leaderEpoch || role.isOffline())
+            if (isDecided.getAndSet(true) || askedEpoch != leaderEpoch || replica.isOffline())
                 return;
             if (hasRecords)
                 ask(tier, leaderEpoch);
@@ -142,7 +142,7 @@ final class TieredRestart {
             if (askedEpoch == leaderEpoch)
                 askedEpoch = -1;
             if (isWaitingToLead(leaderEpoch))
-                role.resume();
+                replica.resume();
         });
         tier.transfers().run(() -> RestartPoint.ofLeader(tier, local.remoteLocation(), leaderEpoch),
                 found -> {
@@ -154,8 +154,8 @@ final class TieredRestart {
     }
 
     private boolean isWaitingToLead(int leaderEpoch) {
-        PartitionRegistration newest = role.registration();
-        return role.get() instanceof PartitionRole.Settling && !jobs.isLogHeld() && newest != null
+        PartitionRegistration newest = replica.registration();
+        return replica.role() instanceof PartitionRole.Settling && !jobs.isLogHeld() && newest != null
                 && newest.leaderEpoch() == leaderEpoch;
     }
 
@@ -172,7 +172,7 @@ final class TieredRestart {
     private void leadEmpty(int leaderEpoch) {
         emptyEpoch = leaderEpoch;
         if (isWaitingToLead(leaderEpoch))
-            role.resume();
+            replica.resume();
     }
 
     // ---- evidence that the partition is empty
@@ -229,8 +229,8 @@ final class TieredRestart {
 
     private void restart(RestartPoint point) {
         backoff = null;
-        role.settle();
-        jobs.restartAt(point.offset(), point.producers(), role::applyNewest);
+        replica.settle();
+        jobs.restartAt(point.offset(), point.producers(), replica::applyNewest);
     }
 
     private void later(ShardTier tier, Runnable task) {

@@ -14,22 +14,22 @@ import java.util.List;
  */
 final class TurnWrites {
     private final Shard shard;
-    private List<CurrentRole> written = new ArrayList<>();
-    private List<CurrentRole> spare = new ArrayList<>();
+    private List<Partition> written = new ArrayList<>();
+    private List<Partition> spare = new ArrayList<>();
 
     TurnWrites(Shard shard) {
         this.shard = shard;
     }
 
-    /** Schedules a call of {@link CurrentRole#endTurn}. A partition calls this once per turn. */
-    void add(CurrentRole role) {
+    /** Schedules a call of {@link Partition#endTurn}. A partition calls this once per turn. */
+    void add(Partition partition) {
         if (written.isEmpty())
             shard.execute(this::end);
-        written.add(role);
+        written.add(partition);
     }
 
     private void end() {
-        List<CurrentRole> ending = written;
+        List<Partition> ending = written;
         written = spare;
         for (int i = 0; i < ending.size(); i++) ending.get(i).endTurn();
         ending.clear();

@@ -15,7 +15,7 @@
  * </pre>
  *
  * <p><b>Structure.</b> A {@link io.tidemark.replication.partition.Partition} is the replica and the entry point of
- * this package. Its {@code CurrentRole} is {@code Leader}, {@code Follower}, {@code Settling} or {@code Offline}; the
+ * this package. Its {@code PartitionRole} is {@code Leader}, {@code Follower}, {@code Settling} or {@code Offline}; the
  * {@code PendingRequests} outlast the roles. A leader takes batches through {@code LeaderAppends}, and reaches the part
  * of the log in remote storage through {@code LeaderTiering}. A follower turns each response of its leader into a
  * {@code FollowerStep}, which {@code ReplicaFetching} carries out.

@@ -174,7 +174,7 @@ class IdlePartitionTest {
         List<Long> found = new ArrayList<>();
         for (Errors expected : List.of(Errors.NONE, Errors.POLICY_VIOLATION))
             assertThat(it.call(
-                    () -> ProducerQueries.describe(it.partition, room, each -> found.add(each.producerId()))))
+                    () -> it.partition.describeProducers(room, each -> found.add(each.producerId()))))
                     .isEqualTo(expected);
         assertThat(found).containsExactly(0L, 1L);
         assertThat(room).hasValue(1);
@@ -183,7 +183,7 @@ class IdlePartitionTest {
     private List<Long> producers() {
         List<Long> found = new ArrayList<>();
         it.run(() -> assertThat(
-                ProducerQueries.describe(it.partition, new AtomicInteger(10),
+                it.partition.describeProducers(new AtomicInteger(10),
                         each -> found.add(each.producerId())))
                 .isEqualTo(Errors.NONE));
         return found;

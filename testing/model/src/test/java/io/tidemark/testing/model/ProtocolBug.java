@@ -126,8 +126,8 @@ enum ProtocolBug {
             "replication.isr.IsrNegotiation",
             Map.of("retryUncertain(attempt); //", "retryLater(attempt); //")),
     OLD_ISR_WITH_NEW_MINIMUM(optedOut(1).then(LAG).then(FENCING).then(MIN_INSYNC_CHANGE),
-            "replication.partition.CurrentRole",
-            Map.of("        assign(next);\n", "        applyMinInsync();\n        assign(next);\n"));
+            "replication.partition.Partition",
+            Map.of("(Integer.MAX_VALUE)));", "(Integer.MAX_VALUE))); applyMinInsync();"));
 
     @SuppressWarnings("ImmutableEnumChecker")
     private final SearchScope scope;

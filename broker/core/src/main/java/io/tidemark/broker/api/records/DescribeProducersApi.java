@@ -11,7 +11,6 @@ import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.replication.partition.Partition;
-import io.tidemark.replication.partition.ProducerQueries;
 import io.tidemark.replication.producer.ProducerState;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -109,7 +108,7 @@ public final class DescribeProducersApi
 
     /** Called on the partition's shard. Its result is read after all partitions have completed. */
     private static Errors describe(Partition partition, PartitionResponse result, AtomicInteger room) {
-        Errors error = ProducerQueries.describe(partition, room,
+        Errors error = partition.describeProducers(room,
                 each -> result.activeProducers().add(toResponse(each)));
         if (error == Errors.POLICY_VIOLATION)
             result.setErrorMessage(

@@ -66,11 +66,11 @@ public final class ClusterMutations {
                     0, "io.tidemark.controller.decision.partition.AlterPartition",
                     "return proposal.partitionEpoch() < was.partitionEpoch()", "return false"),
             new Mutation("a fenced leader goes on to serve writes", SeedRunner.class, 41,
-                    PARTITION + "CurrentRole", "boolean leads = next.isLedBy(context.brokerId());",
+                    PARTITION + "Partition", "boolean leads = next.isLedBy(context.brokerId());",
                     "boolean leads = next.isLedBy(context.brokerId());"
                             + "if (role instanceof Leader && !leads) return;"),
             new Mutation("a fenced leader takes the next epoch for its own", SeedRunner.class, 6,
-                    PARTITION + "CurrentRole", "boolean leads = next.isLedBy(context.brokerId());",
+                    PARTITION + "Partition", "boolean leads = next.isLedBy(context.brokerId());",
                     "boolean leads = next.isLedBy(context.brokerId()) || role instanceof Leader;"),
             new Mutation("a restarted broker leads by the metadata of its previous registration",
                     SeedRunner.class, 13, "io.tidemark.broker.replica.ReplicaHost",

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reaches the private fields of a replica and its disk, so that the product needs no methods for the search alone. */
 final class PrivateState {
-    private static final String ROLE = "role.role";
+    private static final String ROLE = "role";
     private static final ClassValue<Map<String, Field>> FIELDS = new ClassValue<>() {
         @Override
         protected Map<String, Field> computeValue(Class<?> type) {

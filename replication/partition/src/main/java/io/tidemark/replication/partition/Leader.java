@@ -1,8 +1,11 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.common.metadata.image.BrokerIds;
+import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.flow.WriteGate;
 import io.tidemark.replication.isr.IsrTracker;
 import io.tidemark.replication.metadata.PartitionRegistration;
+import io.tidemark.replication.pages.ReadPriority;
 import io.tidemark.replication.replica.LocalReplica;
 import io.tidemark.replication.replica.LogTrimming;
 import io.tidemark.replication.request.DeleteListener;
@@ -39,13 +42,17 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
     /** The log end offset when it began. Invariant: the log never ends earlier while it leads. */
     private final long epochStartOffset;
     private final IsrTracker isr;
-    private final FollowerReads followerReads;
     private final OwnSyncTime ownSync;
     private final LeaderTiering tiering;
     private final MirrorEpoch mirror;
     private final List<LeaderFeature> features;
     private final LeaderTimer timer;
     private final LeaderAppends appends;
+    private final Runnable onLoadedForMembers = this::loadedForMembers;
+
+    /** The members of the ISR whose records are being loaded from this broker's disk. */
+    private BrokerIds loadingMembers = BrokerIds.NONE;
+
     /** Whether it is ending. A writer that gets its response meanwhile may append again at once. */
     private boolean isEnding;
 
@@ -68,7 +75,6 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
         this.trimming = trimming;
         this.epochStartOffset = local.log().logEndOffset();
         this.isr = new IsrTracker(context.isr(), local, registration, epochStartOffset, this);
-        this.followerReads = new FollowerReads(local, isr, fetches);
         this.ownSync = new OwnSyncTime(local);
         this.tiering = new LeaderTiering(context.tier(), local, registration, fetches::wake, retention);
         this.mirror = new MirrorEpoch(local, trimming, isr::registration);
@@ -270,7 +276,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             boolean atLeastOneBatch) {
         if (!isr.isFollower(reader.brokerId()))
             return FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER);
-        FetchedPartition read = followerReads.read(fetch, reader.brokerId(), atLeastOneBatch);
+        FetchedPartition read = readForFollower(fetch, reader.brokerId(), atLeastOneBatch);
         if (read.isUrgent())
             return read;
         long verifiedEnd = verifiedEnd(fetch, reader);
@@ -300,10 +306,32 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             boolean atLeastOneBatch) {
         if (isr.isAheadOfProgress(reader, fetch.fetchOffset()))
             return FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER);
-        FetchedPartition read = followerReads.read(fetch, reader.brokerId(), atLeastOneBatch);
+        FetchedPartition read = readForFollower(fetch, reader.brokerId(), atLeastOneBatch);
         if (read.isBatchTooLarge())
             isr.passedOver(reader.brokerId());
         return read;
+    }
+
+    /** Writers wait for the members of the ISR, so their records are loaded before those of backfills. */
+    private FetchedPartition readForFollower(PartitionFetch fetch, int brokerId, boolean atLeastOneBatch) {
+        if (!isr.isMember(brokerId))
+            return PartitionReads.read(local, fetch, atLeastOneBatch);
+        FetchedPartition read = PartitionReads.read(local, fetch, atLeastOneBatch,
+                new ColdReader(brokerId, ReadPriority.LIVE, onLoadedForMembers));
+        if (read.isLoading() && !loadingMembers.contains(brokerId))
+            loadingMembers = loadingMembers.plus(brokerId);
+        return read;
+    }
+
+    private void loadedForMembers() {
+        excuseLoadingMembers();
+        loadingMembers = BrokerIds.NONE;
+        fetches.wake();
+    }
+
+    /** A member is not silent while it waits for this broker's disk. */
+    private void excuseLoadingMembers() {
+        for (int i = 0; i < loadingMembers.size(); i++) isr.passedOver(loadingMembers.get(i));
     }
 
     /** As {@link IsrTracker#passedOver}. */
@@ -405,7 +433,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     @Override
     public void checkAwaitedMembers() {
-        followerReads.excuseWaiting();
+        excuseLoadingMembers();
         if (produces.oldestSinceMs() != PendingProduces.NEVER)
             removeOverdue(produces.oldestRequiredOffset(), produces.oldestSinceMs());
         else if (gate.isHolding() && local.log().highWatermark() < local.log().logEndOffset())

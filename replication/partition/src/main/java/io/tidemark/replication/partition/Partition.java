@@ -205,7 +205,7 @@ public final class Partition {
 
     /** Returns whether a move to another log directory is about to complete. Appends are parked until it has. */
     public boolean isMoveCompleting() {
-        return jobs.isMoveCompleting();
+        return jobs.moving().isHolding();
     }
 
     /** Applies a change of the topic's configuration. */
@@ -526,8 +526,8 @@ public final class Partition {
     /** Appends a batch together with the others of this turn, or refuses it. */
     public void append(ProduceRequest request) {
         context.shard().requireOwner(this);
-        if (jobs.isMoveCompleting())
-            jobs.park(request);
+        if (jobs.moving().isHolding())
+            jobs.moving().park(request);
         else
             appendNow(request);
     }
@@ -747,7 +747,7 @@ public final class Partition {
     /** The progress of its move, or null if it does not move. */
     public @Nullable MoveProgress move() {
         context.shard().requireOwner(this);
-        return jobs.moveProgress();
+        return jobs.moving().progress();
     }
 
     /**

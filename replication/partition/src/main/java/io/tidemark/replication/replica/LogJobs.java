@@ -3,13 +3,13 @@ package io.tidemark.replication.replica;
 import io.tidemark.common.port.IoAction;
 import io.tidemark.common.task.Countdown;
 import io.tidemark.replication.directory.LogDirectory;
+import io.tidemark.replication.directory.LogLoan;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogOfflineException;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.repair.RepairOutcome;
 import io.tidemark.replication.repair.RepairedReplica;
-import io.tidemark.replication.request.MoveProgress;
 import io.tidemark.replication.request.ProduceRequest;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import java.io.IOException;
@@ -56,11 +56,14 @@ public final class LogJobs {
         void repaired();
     }
 
+    /** A truncation's change of the log; it runs on an I/O thread. */
+    private interface Cut {
+        void apply(LogLoan loan) throws IOException;
+    }
+
     private final JobContext context;
     private final LocalReplica local;
     private final Owner owner;
-    private final FollowerTruncation truncation;
-    private final MoveHold hold;
     private final ReplicaMoving moving;
     private final ReplicaCleaning cleaning;
     private final ReplicaScrubbing scrubbing;
@@ -68,15 +71,19 @@ public final class LogJobs {
     /** The jobs that a truncation pauses. */
     private final List<LogJob> pausable;
 
+    /** Invariant: one truncation runs at a time. Meanwhile the shard reads only the log's offsets. */
+    private boolean isTruncating;
+
+    /** Runs instead of all else when the truncation ends, if the jobs were stopped during it. */
+    private @Nullable Runnable whenTruncationStopped;
+
     /** Creates the jobs, and begins to repair the damage that recovery has found. */
     public LogJobs(JobContext context, LocalReplica local, Owner owner) {
         this.context = context;
         this.local = local;
         this.owner = owner;
         Consumer<LogOfflineException> onFailure = owner::goOffline;
-        this.truncation = new FollowerTruncation(context, local);
-        this.hold = new MoveHold(local, owner, context.limits().maxWaitingProduces());
-        this.moving = new ReplicaMoving(context, local, hold, onFailure);
+        this.moving = new ReplicaMoving(context, local, owner);
         this.cleaning = new ReplicaCleaning(context, local, this::mayClean, onFailure);
         this.scrubbing = new ReplicaScrubbing(context, local, onFailure);
         LogRepairing repairing = new LogRepairing();
@@ -92,14 +99,18 @@ public final class LogJobs {
         return scrubbing;
     }
 
+    public ReplicaMoving moving() {
+        return moving;
+    }
+
     private boolean mayClean() {
-        return !owner.isOffline() && !truncation.isRunning() && moving.progress() == null
+        return !owner.isOffline() && !isTruncating && moving.progress() == null
                 && !local.repair().isRunning();
     }
 
     /** Returns whether a job replaces or truncates the log now, so that the replica must not change its role. */
     public boolean isLogHeld() {
-        return truncation.isRunning() || hold.isActive();
+        return isTruncating || moving.isHolding();
     }
 
     /** Repairs a damage, and reports the outcome of the next attempt. */
@@ -107,29 +118,12 @@ public final class LogJobs {
         local.repair().repair(damage, listener);
     }
 
-    // ---- moving to another log directory
-
     /** Starts a move to another log directory; if it is the current one, a running move is cancelled. */
     public void moveTo(LogStore store, BackgroundCopyThrottle throttle, LogDirectory target) {
         cleaning.pause(() -> {
             if (!owner.isOffline())
                 moving.moveTo(store, throttle, target);
         });
-    }
-
-    /** The progress of the move, or null if there is none. */
-    public @Nullable MoveProgress moveProgress() {
-        return moving.progress();
-    }
-
-    /** Returns whether a move is about to complete. Until it has, batches go to {@link #park} instead of the log. */
-    public boolean isMoveCompleting() {
-        return hold.isActive();
-    }
-
-    /** Keeps a batch until the move has completed, or refuses it if too many wait. */
-    public void park(ProduceRequest request) {
-        hold.park(request);
     }
 
     // ---- truncation and end
@@ -160,20 +154,65 @@ public final class LogJobs {
         truncate(loan -> loan.truncateFullyAndStartAt(offset, producers), whenTruncated);
     }
 
-    private void truncate(FollowerTruncation.Cut cut, Runnable whenTruncated) {
-        truncation.begin(cut, this::pause, failure -> {
-            pausable.forEach(LogJob::resume);
-            if (failure == null)
-                whenTruncated.run();
-            else
-                owner.goOffline(failure);
-        });
-    }
-
-    private void pause(Runnable whenPaused) {
-        Countdown running = new Countdown(pausable.size(), whenPaused);
+    /** Waits until no other job and no flush runs, lends the log to an I/O thread, and takes it back. */
+    private void truncate(Cut cut, Runnable whenTruncated) {
+        if (isTruncating)
+            throw local.fault("is truncated twice at once");
+        isTruncating = true;
+        Countdown running = new Countdown(pausable.size(), () -> local.stopFlushes(() -> lend(cut, whenTruncated)));
         for (LogJob each : pausable)
             each.pause(running::countDown);
+    }
+
+    private void lend(Cut cut, Runnable whenTruncated) {
+        if (local.log().isOffline()) {
+            endTruncation(whenTruncated);
+            return;
+        }
+        try {
+            LogLoan loan = new LogLoan(local.directory(), local.log());
+            context.onIo(() -> cut.apply(loan), _ -> {
+                takeBack(loan);
+                endTruncation(whenTruncated);
+            });
+        } catch (LogOfflineException offline) {
+            endTruncation(whenTruncated);
+        }
+    }
+
+    private static void takeBack(LogLoan loan) {
+        try {
+            loan.takeBack();
+        } catch (LogOfflineException failed) {
+            // After a failure the log is offline, which endTruncation reports.
+        }
+    }
+
+    private void endTruncation(Runnable whenTruncated) {
+        isTruncating = false;
+        if (whenTruncationStopped != null) {
+            whenTruncationStopped.run();
+            return;
+        }
+        LogOfflineException failure = null;
+        if (local.log().isOffline())
+            failure = offlineCause();
+        else
+            local.resumeFlushes();
+        pausable.forEach(LogJob::resume);
+        if (failure == null)
+            whenTruncated.run();
+        else
+            owner.goOffline(failure);
+    }
+
+    private @Nullable LogOfflineException offlineCause() {
+        try {
+            local.log().write();
+            return null;
+        } catch (LogOfflineException e) {
+            return e;
+        }
     }
 
     /**
@@ -186,7 +225,10 @@ public final class LogJobs {
         Countdown running = new Countdown(pausable.size() + 1, () -> local.stopFlushes(whenReleased));
         for (LogJob each : pausable)
             each.stop(isRemoved, running::countDown);
-        truncation.stop(running::countDown);
+        if (isTruncating)
+            whenTruncationStopped = running::countDown;
+        else
+            running.countDown();
     }
 
     /** Lets repairs use the log by the rules. */

@@ -1,25 +1,33 @@
 package io.tidemark.replication.replica;
 
 import io.tidemark.common.port.IoAction;
+import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.directory.LogChunkCopier;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogMove;
 import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.log.LogOfflineException;
+import io.tidemark.replication.pages.ReadPriority;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.record.LogRead;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.request.MoveProgress;
+import io.tidemark.replication.request.ProduceRequest;
+import io.tidemark.replication.request.ProduceResult;
 import io.tidemark.replication.throttle.BackgroundCopyThrottle;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Moves a replica to another log directory (KIP-113). It copies the log in chunks while the log grows. When little is
- * left, it holds the log ({@link MoveHold}) while the rest is copied and the copy replaces the log.
+ * left, it holds the log while the rest is copied and the copy replaces the log. Meanwhile no flush runs, produced
+ * batches are parked, and the replica is not truncated, fetched for or assigned a new role.
  *
  * <pre>
  *   wanted --> [free slot] --> copying --> flushed, little left --> holding: copy the rest, replace --> moved
@@ -28,10 +36,10 @@ import org.slf4j.LoggerFactory;
  *                                +---- copy truncated or restarted
  * </pre>
  *
- * <p>It uses at most one I/O thread at a time ({@link MoveSteps}); while that runs, only the thread accesses the copy.
- * Owned by the shard.
+ * <p>It takes one step at a time: the next begins when the blocking work of the last has returned, unless the move is
+ * paused or stopped. While that work runs on an I/O thread, only the thread accesses the copy. Owned by the shard.
  */
-final class ReplicaMoving implements LogJob {
+public final class ReplicaMoving implements LogJob {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaMoving.class);
 
     /** The log is held when at most this many bytes are left to copy and to flush. */
@@ -45,9 +53,7 @@ final class ReplicaMoving implements LogJob {
 
     private final JobContext context;
     private final LocalReplica local;
-    private final MoveHold hold;
-    private final MoveSteps steps;
-    private final Consumer<LogOfflineException> onFailure;
+    private final LogJobs.Owner owner;
     private @Nullable Wanted wanted;
     private @Nullable MoveCopy copy;
 
@@ -58,31 +64,36 @@ final class ReplicaMoving implements LogJob {
     private boolean isVerifying;
     private long sizeInBytes;
 
-    /** @param onFailure called on the shard when the disk under the replica's log has failed */
-    ReplicaMoving(JobContext context, LocalReplica local, MoveHold hold,
-            Consumer<LogOfflineException> onFailure) {
+    private boolean isHolding;
+    private final List<ProduceRequest> parked = new ArrayList<>(0);
+
+    /** Whether the blocking work of a step runs, and what to do when it has returned. */
+    private boolean isWorking;
+    private @Nullable Runnable onIdle;
+    private boolean isScheduled;
+    private boolean isPaused;
+    private boolean isStopped;
+
+    ReplicaMoving(JobContext context, LocalReplica local, LogJobs.Owner owner) {
         this.context = context;
         this.local = local;
-        this.hold = hold;
-        this.steps = new MoveSteps(context, this::step, this::failed);
-        this.onFailure = onFailure;
+        this.owner = owner;
     }
 
     /** Starts a move to a directory. If it is the replica's current directory, a running move is cancelled. */
     void moveTo(LogStore store, BackgroundCopyThrottle throttle, LogDirectory target) {
-        if (target.equals(local.directory()) && !hold.isActive()) {
+        if (target.equals(local.directory()) && !isHolding) {
             wanted = null;
             if (copy == null && store.moves().unfinished(local.id().topicPartition()) != null)
-                steps.onIo(() -> store.moves().deleteUnfinished(local.id().topicPartition()));
+                onIo(() -> store.moves().deleteUnfinished(local.id().topicPartition()));
         } else {
             wanted = new Wanted(target, store, throttle);
         }
-        steps.step();
+        step();
     }
 
     /** The progress of the move, or null if there is none. */
-    @Nullable
-    MoveProgress progress() {
+    public @Nullable MoveProgress progress() {
         if (wanted == null)
             return null;
         long copied = copy == null ? 0 : copy.logEndOffset();
@@ -90,10 +101,24 @@ final class ReplicaMoving implements LogJob {
                 Math.max(0, local.log().logEndOffset() - copied));
     }
 
+    /** Returns whether the move is about to complete. Until it has, batches go to {@link #park} instead of the log. */
+    public boolean isHolding() {
+        return isHolding;
+    }
+
+    /** Keeps a batch until the move has completed, or refuses it if too many wait. */
+    public void park(ProduceRequest request) {
+        if (parked.size() < context.limits().maxWaitingProduces())
+            parked.add(request);
+        else
+            request.refuse(ProduceResult.failed(Errors.REQUEST_TIMED_OUT));
+    }
+
     /** Pauses copying. Never called while the log is held. */
     @Override
     public void pause(Runnable then) {
-        steps.pause(then);
+        isPaused = true;
+        whenIdle(then);
     }
 
     /** Resumes copying, after truncating the copy like the log. */
@@ -101,17 +126,19 @@ final class ReplicaMoving implements LogJob {
     public void resume() {
         if (copy != null)
             copy.logTruncated(local.log());
-        steps.resume();
+        isPaused = false;
+        step();
     }
 
     /** Deletes the copy if the replica is removed; else the broker moves it with a new copy after its next start. */
     @Override
     public void stop(boolean isRemoved, Runnable then) {
-        steps.stop(() -> {
+        isStopped = true;
+        whenIdle(() -> {
             MoveCopy left = copy;
             reset();
             if (left != null && isRemoved) {
-                steps.onIo(left.move()::discard, then);
+                onIo(left.move()::discard, then);
                 return;
             }
             if (left != null)
@@ -122,7 +149,7 @@ final class ReplicaMoving implements LogJob {
 
     // ---- steps
 
-    private void step() {
+    private void nextStep() {
         try {
             if (copy != null)
                 advance(copy);
@@ -132,14 +159,14 @@ final class ReplicaMoving implements LogJob {
                 release();
         } catch (LogOfflineException e) {
             abandon();
-            onFailure.accept(e);
+            owner.goOffline(e);
         }
     }
 
     private void advance(MoveCopy now) {
         if (local.log().isOffline())
             abandon();
-        else if (hold.isActive())
+        else if (isHolding)
             finish(now);
         else if (wanted == null || !wanted.target().equals(now.target()))
             cancel(now);
@@ -149,13 +176,13 @@ final class ReplicaMoving implements LogJob {
 
     private void begin(Wanted move) {
         if (slot == null && !move.throttle().tryAcquire()) {
-            steps.stepIn(RETRY_MS);
+            stepIn(RETRY_MS);
             return;
         }
         slot = move.throttle();
         LOG.info("Moving {} from {} to {}", local.id(), local.directory().path(), move.target().path());
         LogMove[] made = new LogMove[1];
-        steps.onIo(() -> made[0] = move.store().moves().begin(local.id().topicPartition(), local.log(),
+        onIo(() -> made[0] = move.store().moves().begin(local.id().topicPartition(), local.log(),
                 move.target()), () -> {
                     copy = new MoveCopy(made[0], move.throttle());
                     sizeInBytes = 0;
@@ -172,7 +199,7 @@ final class ReplicaMoving implements LogJob {
     private void cancel(MoveCopy left) {
         LOG.info("Cancelled the move of {} to {}; deleting the copy", local.id(), left.target().path());
         copy = null;
-        steps.onIo(left.move()::discard, this::release);
+        onIo(left.move()::discard, this::release);
     }
 
     // ---- copying
@@ -180,16 +207,15 @@ final class ReplicaMoving implements LogJob {
     private void copyNext(MoveCopy now, BackgroundCopyThrottle throttle) {
         IoAction truncation = now.takeTruncation(local.log());
         if (truncation != null) {
-            steps.onIo(truncation);
+            onIo(truncation);
             return;
         }
         long waitMs = throttle.waitMs(context.clock().monotonicNanos());
         if (waitMs > 0) {
-            steps.stepIn(waitMs);
+            stepIn(waitMs);
             return;
         }
-        switch (local.log().attempt(steps.reader(hold.isActive()),
-                () -> now.nextChunk(local.log(), isVerifying))) {
+        switch (nextChunk(now)) {
             case null -> {
                 // The load takes the next step.
             }
@@ -201,13 +227,20 @@ final class ReplicaMoving implements LogJob {
                 onNearlyCopied(now);
             }
             case LogRead.Nothing _ -> onNearlyCopied(now);
-            case LogRead.OutOfRange _ -> steps.onIo(now.restart(local.log()));
+            case LogRead.OutOfRange _ -> onIo(now.restart(local.log()));
             case LogRead.Damaged(Damage damage) -> onDamage(damage);
         }
     }
 
+    /** Returns null if the chunk must be loaded first. That load is urgent if appends wait for the move. */
+    private @Nullable LogRead nextChunk(MoveCopy now) {
+        ColdReader reader = isHolding ? new ColdReader(this, ReadPriority.LIVE, this::step)
+                : ColdReader.background(this::step);
+        return local.log().attempt(reader, () -> now.nextChunk(local.log(), isVerifying));
+    }
+
     private void copy(MoveCopy now, LogRegion region) {
-        steps.onIo(now.append(local.log(), region), () -> {
+        onIo(now.append(local.log(), region), () -> {
             sizeInBytes = now.move().sizeInBytes();
             isVerifying = false;
         });
@@ -215,38 +248,62 @@ final class ReplicaMoving implements LogJob {
 
     private void onNearlyCopied(MoveCopy now) {
         if (local.repair().isRunning())
-            steps.stepIn(RETRY_MS);
+            stepIn(RETRY_MS);
         else if (now.unflushedBytes() > HOLD_THRESHOLD_BYTES)
-            steps.onIo(now::flush);
-        else if (hold.begin())
-            steps.stepAfter(local::stopFlushes);
+            onIo(now::flush);
+        else if (beginHold())
+            stepAfter(local::stopFlushes);
         else
             abandon();
     }
 
     // ---- replacing the log
 
+    /** Writes the staged batches and holds the log. Returns false, without a hold, if the log is offline then. */
+    private boolean beginHold() {
+        owner.endTurn();
+        isHolding = !local.log().isOffline();
+        return isHolding;
+    }
+
+    /** Ends the hold, if there is one, and appends the parked batches, or refuses them if the replica has stopped. */
+    private void endHold() {
+        if (!isHolding)
+            return;
+        isHolding = false;
+        local.log().release();
+        if (isStopped) {
+            parked.forEach(each -> each.refuse(ProduceResult.failed(Errors.NOT_LEADER_OR_FOLLOWER)));
+            parked.clear();
+            return;
+        }
+        local.resumeFlushes();
+        List<ProduceRequest> waited = List.copyOf(parked);
+        parked.clear();
+        owner.resume();
+        waited.forEach(owner::append);
+    }
+
     /** Copies the rest of a held log, and then replaces the log with the copy. */
     private void finish(MoveCopy now) {
-        switch (local.log().attempt(steps.reader(hold.isActive()),
-                () -> now.nextChunk(local.log(), isVerifying))) {
+        switch (nextChunk(now)) {
             case null -> {
                 // The load takes the next step.
             }
             case LogRead.Records(LogRegion region) -> copy(now, region);
             case LogRead.Nothing _ -> takeOver(now);
-            case LogRead.OutOfRange _ -> steps.onIo(now.restart(local.log()));
+            case LogRead.OutOfRange _ -> onIo(now.restart(local.log()));
             case LogRead.Damaged(Damage damage) -> onDamage(damage);
         }
     }
 
     private void takeOver(MoveCopy now) {
         if (!local.log().abandonDeletions()) {
-            steps.stepIn(RETRY_MS);
+            stepIn(RETRY_MS);
             return;
         }
         try {
-            steps.onIo(now.replacement(local.log(), local.directory()), () -> onReplaced(now));
+            onIo(now.replacement(local.log(), local.directory()), () -> onReplaced(now));
         } catch (LogMove.LogMoveAbortedException e) {
             fail(String.valueOf(e.getMessage()));
         }
@@ -260,8 +317,8 @@ final class ReplicaMoving implements LogJob {
             wanted = null;
         LOG.info("Moved {} from {} to {}; the log end offset is {}", local.id(), from.path(),
                 now.target().path(), local.log().logEndOffset());
-        hold.end(steps.isStopped());
-        steps.onIo(now.move()::cleanUp, this::release);
+        endHold();
+        onIo(now.move()::cleanUp, this::release);
     }
 
     // ---- failures
@@ -269,7 +326,7 @@ final class ReplicaMoving implements LogJob {
     /** Continues after the repair, if that is possible. */
     private void onDamage(Damage damage) {
         if (local.awaitRepair(damage))
-            steps.stepIn(RETRY_MS);
+            stepIn(RETRY_MS);
         else
             fail("the log is damaged: " + damage);
     }
@@ -278,7 +335,7 @@ final class ReplicaMoving implements LogJob {
         if (failure instanceof LogChunkCopier.SourceFailed) {
             LogOfflineException offline = local.log().flushFailed(failure);
             abandon();
-            onFailure.accept(offline);
+            owner.goOffline(offline);
         } else if (copy == null || copy.target().failure() != null) {
             logFailure(failure.getMessage());
             closeCopy();
@@ -295,7 +352,7 @@ final class ReplicaMoving implements LogJob {
         MoveCopy left = copy;
         reset();
         if (left != null)
-            steps.onIo(left.move()::discard);
+            onIo(left.move()::discard);
     }
 
     private void logFailure(@Nullable String why) {
@@ -320,6 +377,70 @@ final class ReplicaMoving implements LogJob {
         isVerifying = false;
         wanted = null;
         release();
-        hold.end(steps.isStopped());
+        endHold();
+    }
+
+    // ---- one step at a time
+
+    /** Takes the next step, if that is allowed now. */
+    private void step() {
+        if (isWorking)
+            return;
+        Runnable then = onIdle;
+        onIdle = null;
+        if (then != null)
+            then.run();
+        if (!isWorking && !isPaused && !isStopped)
+            nextStep();
+    }
+
+    private void stepIn(long ms) {
+        if (isScheduled)
+            return;
+        isScheduled = true;
+        context.shard().schedule(ms, () -> {
+            isScheduled = false;
+            step();
+        });
+    }
+
+    /** Takes no step until {@code operation} has run its argument. */
+    private void stepAfter(Consumer<Runnable> operation) {
+        isWorking = true;
+        operation.accept(() -> {
+            isWorking = false;
+            step();
+        });
+    }
+
+    /** Runs work on an I/O thread, and the next step afterwards. */
+    private void onIo(IoAction work) {
+        onIo(work, () -> {});
+    }
+
+    /** @param then runs on the shard before the next step, if the work has succeeded */
+    private void onIo(IoAction work, Runnable then) {
+        isWorking = true;
+        context.onIo(work, failure -> {
+            isWorking = false;
+            if (failure == null)
+                then.run();
+            else
+                failed(failure);
+            step();
+        });
+    }
+
+    private void whenIdle(Runnable then) {
+        Runnable before = onIdle;
+        if (!isWorking)
+            then.run();
+        else if (before == null)
+            onIdle = then;
+        else
+            onIdle = () -> {
+                before.run();
+                then.run();
+            };
     }
 }

@@ -4,8 +4,8 @@
  *
  * <p><b>Structure.</b> {@link io.tidemark.replication.replica.LocalReplica} has the current log and its directory,
  * which only this package can replace. {@link io.tidemark.replication.replica.LogTrimming} removes records from the
- * start of the log. {@link io.tidemark.replication.replica.LogJobs} owns the other jobs, and decides which may run at
- * the same time: {@code FollowerTruncation}, {@code ReplicaCleaning} (compaction), {@code ReplicaMoving} (the move to
+ * start of the log. {@link io.tidemark.replication.replica.LogJobs} truncates its end, owns the other jobs, and
+ * decides which may run at the same time: {@code ReplicaCleaning} (compaction), {@code ReplicaMoving} (the move to
  * another log directory), {@code ReplicaScrubbing}, which finds damage, and {@link
  * io.tidemark.replication.repair.ReplicaRepair}, which repairs it.
  *

@@ -1,9 +1,11 @@
 package io.tidemark.controller.client;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.ContradictingRecord;
+import io.tidemark.common.metadata.image.MalformedSnapshot;
 import io.tidemark.common.metadata.record.MalformedRecord;
 import io.tidemark.common.metadata.record.RecordCodec;
 import io.tidemark.common.port.Clock;
@@ -20,6 +22,7 @@ import io.tidemark.controller.call.SnapshotChunk;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * are parsed on a pool. After a malformed response the metadata is requested again as a snapshot; after several
  * malformed responses in a row the node cannot continue.
  */
-final class MetadataPuller implements SnapshotLoad.Listener {
+final class MetadataPuller {
     /**
      * How long the controller may hold a pull without new entries, in milliseconds. Heartbeats detect a failed
      * controller or a new active one much sooner.
@@ -64,6 +67,12 @@ final class MetadataPuller implements SnapshotLoad.Listener {
 
     /** The number of malformed responses in a row after which the node fails. */
     static final int MAX_MALFORMED_RESPONSES = 5;
+
+    /** The maximum number of a snapshot's chunks that wait to be parsed or are being parsed; no more are requested. */
+    private static final int MAX_CHUNKS_WAITING = 2;
+
+    /** The pause when the pool is full, in milliseconds. */
+    private static final int POOL_RETRY_MS = 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(MetadataPuller.class);
 
@@ -132,7 +141,7 @@ final class MetadataPuller implements SnapshotLoad.Listener {
         lastCall++;
         retry.cancel();
         toReplay.clear();
-        dropLoad();
+        load = null;
     }
 
     /** Abandons the call to the previous controller and pulls from the new one. */
@@ -182,7 +191,7 @@ final class MetadataPuller implements SnapshotLoad.Listener {
                 .setFromSnapshot(fromSnapshot)
                 .setWallClockMs(wallMs);
         if (currentLoad != null)
-            request.setSnapshotEndOffset(currentLoad.endOffset()).setSnapshotPosition(currentLoad.received());
+            request.setSnapshotEndOffset(currentLoad.endOffset).setSnapshotPosition(currentLoad.received);
         LoadReport report = balance == null ? null : balance.report();
         if (report != null)
             request.setLoad(report);
@@ -213,7 +222,7 @@ final class MetadataPuller implements SnapshotLoad.Listener {
             onChunk(response.getSnapshot());
             return;
         }
-        dropLoad();
+        load = null;
         toReplay.addAll(response.getEntriesList());
         replayStep();
     }
@@ -269,21 +278,21 @@ final class MetadataPuller implements SnapshotLoad.Listener {
     private void onChunk(SnapshotChunk chunk) {
         SnapshotLoad currentLoad = load;
         boolean begins = chunk.getPosition() == 0
-                && (currentLoad == null || currentLoad.received() > 0
-                        || currentLoad.endOffset() != chunk.getEndOffset());
+                && (currentLoad == null || currentLoad.received > 0
+                        || currentLoad.endOffset != chunk.getEndOffset());
         if (begins) {
-            dropLoad();
+            load = null;
             if (chunk.getEndOffset() < image.endOffset()) {
                 onMalformedResponse("a snapshot ends at %d, the image at %d".formatted(chunk.getEndOffset(),
                         image.endOffset()));
                 return;
             }
             LOG.info("Loading the metadata up to offset {} from a snapshot", chunk.getEndOffset());
-            currentLoad = new SnapshotLoad(shard, pool, image, chunk.getEndOffset(), this);
+            currentLoad = new SnapshotLoad(image, chunk.getEndOffset());
             load = currentLoad;
         }
-        if (currentLoad == null || currentLoad.endOffset() != chunk.getEndOffset()
-                || currentLoad.received() != chunk.getPosition()) {
+        if (currentLoad == null || currentLoad.endOffset != chunk.getEndOffset()
+                || currentLoad.received != chunk.getPosition()) {
             onMalformedResponse("an unexpected chunk of a snapshot");
             return;
         }
@@ -291,39 +300,11 @@ final class MetadataPuller implements SnapshotLoad.Listener {
         pull();
     }
 
-    @Override
-    public void onReadyForMore(SnapshotLoad from) {
-        if (from.equals(load))
-            pull();
-    }
-
-    @Override
-    public void onLoaded(SnapshotLoad from, ClusterDelta delta) {
-        if (!from.equals(load))
-            return;
-        load = null;
-        delta.withoutRenames().forEach(this::publish);
-        pull();
-    }
-
-    @Override
-    public void onMalformed(SnapshotLoad from, String reason) {
-        if (from.equals(load))
-            onMalformedResponse(reason);
-    }
-
-    private void dropLoad() {
-        SnapshotLoad dropped = load;
-        load = null;
-        if (dropped != null)
-            dropped.cancel();
-    }
-
     /** Drops a malformed response and requests a snapshot; fails after {@value #MAX_MALFORMED_RESPONSES} in a row. */
     private void onMalformedResponse(String reason) {
         LOG.warn("Received invalid metadata from {}: {}", channel.active(), reason);
         toReplay.clear();
-        dropLoad();
+        load = null;
         lastCall++;
         callInFlight = false;
         fromSnapshot = true;
@@ -338,5 +319,90 @@ final class MetadataPuller implements SnapshotLoad.Listener {
     private void fail(String sentence) {
         close();
         onFatal.accept(sentence);
+    }
+
+    /**
+     * Loads a snapshot that arrives in chunks: they are parsed on the pool, in order, while the next one is requested,
+     * and the delta to the previous image is computed there, too. A load ends when it is no longer the current one.
+     */
+    private final class SnapshotLoad {
+        private final ClusterImage before;
+        private final long endOffset;
+        private final SnapshotParser parser = new SnapshotParser();
+        private final ArrayDeque<ByteString> waiting = new ArrayDeque<>();
+
+        /** The number of bytes received, which is the position of the next chunk. */
+        private long received;
+        private boolean complete;
+        private boolean parsing;
+
+        SnapshotLoad(ClusterImage before, long endOffset) {
+            this.before = before;
+            this.endOffset = endOffset;
+        }
+
+        boolean canRequestMore() {
+            return !complete && waiting.size() < MAX_CHUNKS_WAITING;
+        }
+
+        /** Adds the chunk that begins at {@link #received}. */
+        void accept(SnapshotChunk chunk) {
+            received += chunk.getBytes().size();
+            complete = chunk.getLast();
+            waiting.add(chunk.getBytes());
+            parseNext();
+        }
+
+        private void parseNext() {
+            ByteString chunk = waiting.peek();
+            if (parsing || !equals(load) || chunk == null)
+                return;
+            boolean last = complete && waiting.size() == 1;
+            try {
+                parsing = true;
+                pool.execute(() -> report(parse(chunk, last)));
+            } catch (RejectedExecutionException full) {
+                parsing = false;
+                shard.schedule(POOL_RETRY_MS, this::parseNext);
+            }
+        }
+
+        /** Runs on the pool, and returns what the shard does next. */
+        private Runnable parse(ByteString chunk, boolean last) {
+            try {
+                parser.parse(chunk);
+                if (!last)
+                    return this::onParsed;
+                ClusterDelta delta = ClusterDelta.between(before, parser.finish(endOffset));
+                return () -> onLoaded(delta);
+            } catch (MalformedRecord | MalformedSnapshot e) {
+                return () -> onMalformedResponse(String.valueOf(e.getMessage()));
+            }
+        }
+
+        /** Runs on the pool. */
+        private void report(Runnable result) {
+            try {
+                shard.execute(() -> {
+                    if (equals(load))
+                        result.run();
+                });
+            } catch (RejectedExecutionException stopping) {
+                // The node is stopping and does not need the image.
+            }
+        }
+
+        private void onParsed() {
+            parsing = false;
+            waiting.remove();
+            parseNext();
+            pull();
+        }
+
+        private void onLoaded(ClusterDelta delta) {
+            load = null;
+            delta.withoutRenames().forEach(MetadataPuller.this::publish);
+            pull();
+        }
     }
 }

@@ -15,6 +15,8 @@ import io.tidemark.controller.call.HelloResponse;
 import io.tidemark.controller.call.LeaseTerms;
 import io.tidemark.controller.call.LogEndField;
 import io.tidemark.controller.call.ReplicaCapacityField;
+import io.tidemark.controller.call.StallFields;
+import io.tidemark.controller.call.StallReport;
 import io.tidemark.controller.client.SessionState.Registered;
 import io.tidemark.controller.client.SessionState.Registering;
 import io.tidemark.controller.client.SessionState.Running;
@@ -25,6 +27,7 @@ import io.tidemark.controller.client.SessionState.WithEpoch;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -64,6 +67,15 @@ final class ControllerSession {
      */
     static final int SHUTDOWN_SILENCE_MS = 2_500;
 
+    /** The minimum time between two heartbeats, in milliseconds. */
+    static final int MIN_HEARTBEAT_GAP_MS = 20;
+
+    /** The heartbeat interval while the controller compares the brokers, since one of them has stalled. */
+    private static final int COMPARISON_INTERVAL_MS = 100;
+
+    /** The timeout of a heartbeat or a hello, in milliseconds. */
+    private static final int HEARTBEAT_TIMEOUT_MS = 1_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(ControllerSession.class);
 
     private final Shard shard;
@@ -74,7 +86,7 @@ final class ControllerSession {
     private final Consumer<String> onFatal;
     private final WatchedCall call;
     private final Backoff backoff;
-    private final HeartbeatPacer heartbeats;
+    private final Clock clock;
     private SessionState state = new Starting();
     private String clusterId;
     private ClusterImage image = ClusterImage.EMPTY;
@@ -87,6 +99,18 @@ final class ControllerSession {
     private LogDirectoryStatus logDirectoryStatus = LogDirectoryStatus.NO_FAILURES;
     private DirectoryAssignmentReporter reporter;
     private Supplier<OptionalInt> replicaCapacity = OptionalInt::empty;
+    private StallSource stalls = StallReport::getDefaultInstance;
+
+    /** Shorter than the configured one if the controller's session requires that. */
+    private long heartbeatIntervalMs;
+    private long heartbeatSentNanos;
+    private boolean isHeartbeatUrgent;
+
+    /** Whether the last heartbeat got no response, or was declined. */
+    private boolean isHeartbeatLost;
+
+    /** Whether the controller compares the brokers now, and so needs frequent reports. */
+    private boolean isCompared;
 
     /**
      * Creates the session of a broker that has not started yet.
@@ -98,6 +122,7 @@ final class ControllerSession {
             BrokerDescription broker, String clusterId, SessionTiming timing, SessionListener listener,
             Consumer<String> onFatal) {
         this.shard = shard;
+        this.clock = clock;
         this.channel = channel;
         this.broker = broker;
         this.clusterId = clusterId;
@@ -106,8 +131,7 @@ final class ControllerSession {
         this.onFatal = onFatal;
         call = new WatchedCall(shard, channel);
         backoff = new Backoff(randomness, FIRST_RETRY_MS, MAX_RETRY_MS);
-        heartbeats = new HeartbeatPacer(broker.nodeId(), timing.heartbeatIntervalMs(), clock, call, backoff,
-                this::scheduleNext);
+        heartbeatIntervalMs = timing.heartbeatIntervalMs();
         reporter = new DirectoryAssignmentReporter(broker.nodeId(), logDirectoryStatus, (_, _, _) -> {});
         channel.addListener(_ -> onControllerFound());
     }
@@ -127,8 +151,8 @@ final class ControllerSession {
         replicaCapacity = () -> OptionalInt.of(replicas.getAsInt());
     }
 
-    void reportStalls(StallSource stalls) {
-        heartbeats.reportStalls(stalls);
+    void reportStalls(StallSource source) {
+        stalls = source;
     }
 
     /** The cluster id; empty until it is known. */
@@ -221,7 +245,7 @@ final class ControllerSession {
 
     private void onControllerFound() {
         backoff.reset();
-        heartbeats.onControllerFound();
+        isHeartbeatLost = false; // its response has arrived, so no hello is needed
         call.abandon();
         sendNext();
     }
@@ -255,17 +279,19 @@ final class ControllerSession {
         scheduleNext(backoff.nextMs());
     }
 
+    private void sendHello(Consumer<Outcome<Message>> callback) {
+        call.send(HelloRequest.newBuilder().setNodeId(broker.nodeId()).build(), HEARTBEAT_TIMEOUT_MS, callback);
+    }
+
     // ---- the cluster id
 
     private void requestClusterId() {
-        call.send(HelloRequest.newBuilder().setNodeId(broker.nodeId()).build(), HeartbeatPacer.TIMEOUT_MS,
-                outcome -> {
-                    if (outcome instanceof Outcome.Answered<Message>(HelloResponse hello)
-                            && !hello.getClusterId().isEmpty())
-                        onClusterIdFound(hello.getClusterId());
-                    else
-                        retry("the controllers did not report their cluster id: " + outcome);
-                });
+        sendHello(outcome -> {
+            if (outcome instanceof Outcome.Answered<Message>(HelloResponse hello) && !hello.getClusterId().isEmpty())
+                onClusterIdFound(hello.getClusterId());
+            else
+                retry("the controllers did not report their cluster id: " + outcome);
+        });
     }
 
     private void onClusterIdFound(String id) {
@@ -352,9 +378,24 @@ final class ControllerSession {
 
     // ---- heartbeats
 
+    /** Sends the next heartbeat as soon as possible, since there is something to report. */
     private void heartbeatSoon() {
-        if (state instanceof WithEpoch)
-            heartbeats.expedite();
+        if (!(state instanceof WithEpoch))
+            return;
+        isHeartbeatUrgent = true;
+        scheduleHeartbeatIfIdle();
+    }
+
+    private void scheduleHeartbeatIfIdle() {
+        if (call.isUnderWay())
+            return;
+        long sinceMs = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - heartbeatSentNanos);
+        long usualMs = isCompared ? Math.min(heartbeatIntervalMs, COMPARISON_INTERVAL_MS) : heartbeatIntervalMs;
+        scheduleNext(Math.max(0, (isHeartbeatUrgent ? MIN_HEARTBEAT_GAP_MS : usualMs) - sinceMs));
+    }
+
+    private long heartbeatRetryMs() {
+        return Math.min(backoff.nextMs(), heartbeatIntervalMs);
     }
 
     private void heartbeat(long epoch, boolean wantShutDown) {
@@ -364,8 +405,37 @@ final class ControllerSession {
                     + " have failed; see the log for the cause.");
             return;
         }
-        heartbeats.send(() -> heartbeatRequest(epoch, wantShutDown, offline),
-                response -> onHeartbeat(epoch, response));
+        if (isHeartbeatLost) {
+            checkResponsesArrive();
+            return;
+        }
+        StallReport report = stalls.report();
+        if (report == null) {
+            scheduleNext(MIN_HEARTBEAT_GAP_MS);
+            return;
+        }
+        isHeartbeatUrgent = false;
+        heartbeatSentNanos = clock.monotonicNanos();
+        BrokerHeartbeatRequestData request = heartbeatRequest(epoch, wantShutDown, offline);
+        StallFields.add(request, report);
+        call.send(KafkaCall.HEARTBEAT.request(request), HEARTBEAT_TIMEOUT_MS, outcome -> {
+            isHeartbeatLost = !(outcome instanceof Outcome.Answered);
+            if (outcome instanceof Outcome.Answered<Message>(ForwardResponse response))
+                onHeartbeatResponse(epoch, response);
+            else
+                scheduleNext(heartbeatRetryMs());
+        });
+    }
+
+    /**
+     * A broker whose requests arrive, but which receives no responses, must not keep its leaderships. So a lost heartbeat
+     * is followed by a hello, which does not count as a heartbeat.
+     */
+    private void checkResponsesArrive() {
+        sendHello(outcome -> {
+            isHeartbeatLost = !(outcome instanceof Outcome.Answered);
+            scheduleNext(isHeartbeatLost ? heartbeatRetryMs() : 0);
+        });
     }
 
     private BrokerHeartbeatRequestData heartbeatRequest(long epoch, boolean wantShutDown, Set<Uuid> offline) {
@@ -380,6 +450,23 @@ final class ControllerSession {
         LogEndField.add(request, logDirectoryStatus.logEnds());
         ReplicaCapacityField.add(request, replicaCapacity.get());
         return request;
+    }
+
+    private void onHeartbeatResponse(long epoch, ForwardResponse forwarded) {
+        backoff.reset();
+        try {
+            BrokerHeartbeatResponseData response = KafkaCall.HEARTBEAT.response(forwarded.getBody(),
+                    BrokerHeartbeatResponseData.class);
+            heartbeatIntervalMs = Math.min(timing.heartbeatIntervalMs(),
+                    LeaseTerms.longestIntervalMs(LeaseTerms.read(response).sessionMs()));
+            isCompared = StallFields.wantsProbe(response);
+            if (isCompared)
+                stalls.probeDisks();
+            onHeartbeat(epoch, response);
+        } catch (MalformedFrame e) {
+            LOG.warn("Failed to parse a heartbeat response", e);
+        }
+        scheduleHeartbeatIfIdle();
     }
 
     private void onHeartbeat(long epoch, BrokerHeartbeatResponseData response) {
@@ -399,7 +486,7 @@ final class ControllerSession {
             deadlineTimer.cancel();
         }
         if (!response.isFenced())
-            listener.onHeartbeatConfirmed(heartbeats.sentNanos(), LeaseTerms.read(response));
+            listener.onHeartbeatConfirmed(heartbeatSentNanos, LeaseTerms.read(response));
         if (state instanceof Registered(long epoch) && !response.isFenced()) {
             enter(new Running(epoch));
             listener.onUnfenced(epoch);

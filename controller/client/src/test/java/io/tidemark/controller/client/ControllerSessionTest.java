@@ -128,7 +128,7 @@ class ControllerSessionTest {
         world.runForMs(2_000);
         assertThat(lifecycle.heartbeats).isEmpty();
         hasReport.set(true);
-        world.untilHeartbeatAt(1, 2L * HeartbeatPacer.MIN_GAP_MS);
+        world.untilHeartbeatAt(1, 2L * ControllerSession.MIN_HEARTBEAT_GAP_MS);
     }
 
     @Test

@@ -479,4 +479,22 @@ public final class ShardFetchSession {
     public String toString() {
         return "a fetch of " + partitions.size() + " partitions of " + shard;
     }
+
+    /** The bytes of records in the last responses of a session, as many as can be in flight. */
+    private static final class ResponseSizes {
+        private final int[] sizes = new int[MAX_IN_FLIGHT];
+        private int newest;
+
+        void add(int bytes) {
+            newest = (newest + 1) % sizes.length;
+            sizes[newest] = bytes;
+        }
+
+        int sumOfLast(int count) {
+            long sum = 0;
+            for (int i = 0; i < count; i++)
+                sum += sizes[Math.floorMod(newest - i, sizes.length)];
+            return Math.clamp(sum, 0, Integer.MAX_VALUE);
+        }
+    }
 }

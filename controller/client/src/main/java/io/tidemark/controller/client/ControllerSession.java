@@ -428,8 +428,8 @@ final class ControllerSession {
     }
 
     /**
-     * A broker whose requests arrive, but which receives no responses, must not keep its leaderships. So a lost heartbeat
-     * is followed by a hello, which does not count as a heartbeat.
+     * A broker whose requests arrive, but which receives no responses, must not keep its leaderships. So a lost
+     * heartbeat is followed by a hello, which does not count as a heartbeat.
      */
     private void checkResponsesArrive() {
         sendHello(outcome -> {

@@ -95,8 +95,7 @@ public final class Partition {
      * @param minInsyncReplicas {@code min.insync.replicas}, at least 1
      */
     public Partition(ReplicaContext context, TopicIdPartition partition, String originalName,
-            PartitionLog log,
-            LogDirectory directory, int minInsyncReplicas) {
+            PartitionLog log, LogDirectory directory, int minInsyncReplicas) {
         this.context = context;
         PendingFetches fetches = new PendingFetches(context.limits().maxWaitingFetches());
         this.local = new LocalReplica(context.jobs(), context.repairs(), partition, originalName, log,
@@ -106,7 +105,7 @@ public final class Partition {
         this.pending = new PendingRequests(fetches, new PendingProduces(), new PendingDeletes(),
                 new WriteGate(context.isr().window(), new Gated()));
         this.trimming = new LogTrimming(context.jobs(), local, fetches::wake, this::goOffline, this::flushed,
-                this::trim);
+                this::applyRetentionIfFree);
         this.jobs = new LogJobs(context.jobs(), local, new JobOwner());
         this.tieredRestart = new TieredRestart(context, local, this, jobs);
         this.fetching = new ReplicaFetching(this, local, traffic, jobs, tieredRestart);
@@ -349,7 +348,7 @@ public final class Partition {
             local.log().beginEpoch(next.leaderEpoch());
         if (next.isPromoted())
             MirrorTransitions.takeOver(local, next.leaderEpoch(), context.clock().wallMs());
-        Leader leader = new Leader(context, local, traffic, trimming, pending, next, this::trim);
+        Leader leader = new Leader(context, local, traffic, trimming, pending, next, this::applyRetentionIfFree);
         role = leader;
         leader.begin();
         leadershipListener.run();
@@ -377,7 +376,7 @@ public final class Partition {
                     local.log().logEndOffset(), local.log().highWatermark(), next);
     }
 
-    /** Writes staged batches and leaves the role. Pending requests are kept. A response may end the replica meanwhile. */
+    /** Writes staged batches and leaves the role. Pending requests stay. A response may end the replica meanwhile. */
     private void leave() {
         if (role instanceof Leader leader)
             leader.end();
@@ -407,7 +406,7 @@ public final class Partition {
     /** Called when more of the log or a later log start offset has become durable, or the attempt has failed. */
     private void flushed() {
         if (trimming.awaitsFlush())
-            trim();
+            applyRetentionIfFree();
         if (local.log().isOffline())
             guarded(local.log()::write);
         else if (role instanceof Leader leader)
@@ -526,7 +525,7 @@ public final class Partition {
     /** Appends a batch together with the others of this turn, or refuses it. */
     public void append(ProduceRequest request) {
         context.shard().requireOwner(this);
-        if (jobs.moving().isHolding())
+        if (isMoveCompleting())
             jobs.moving().park(request);
         else
             appendNow(request);
@@ -711,11 +710,11 @@ public final class Partition {
     /** Removes expired segments and producers as configured; called periodically. */
     public void applyRetention() {
         context.shard().requireOwner(this);
-        trim();
+        applyRetentionIfFree();
     }
 
     /** Removes expired segments and producers, unless the replica has no role or the log is held. */
-    private void trim() {
+    private void applyRetentionIfFree() {
         if ((role instanceof Leader || role instanceof Follower) && !isLogHeld())
             guarded(() -> trimming.applyRetention(role instanceof Leader));
     }

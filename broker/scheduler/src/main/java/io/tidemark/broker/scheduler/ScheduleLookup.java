@@ -102,8 +102,9 @@ final class ScheduleLookup<T> {
             try (RecordInput in = new RecordInput(batch)) {
                 while (bytesLeft > 0 && next < offsets.length && offsets[next] <= batch.lastOffset()
                         && ScheduleRecord.advance(in)) {
-                    if (firstWanted(in.offset()) == in.offset()
-                            && ScheduleRecord.read(in) instanceof ScheduleRecord record)
+                    ScheduleRecord record = firstWanted(in.offset()) == in.offset() ? ScheduleRecord.read(in)
+                            : null;
+                    if (record != null)
                         add(record);
                 }
             }

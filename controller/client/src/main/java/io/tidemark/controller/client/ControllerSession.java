@@ -280,14 +280,16 @@ final class ControllerSession {
     }
 
     private void sendHello(Consumer<Outcome<Message>> callback) {
-        call.send(HelloRequest.newBuilder().setNodeId(broker.nodeId()).build(), HEARTBEAT_TIMEOUT_MS, callback);
+        call.send(HelloRequest.newBuilder().setNodeId(broker.nodeId()).build(), HEARTBEAT_TIMEOUT_MS,
+                callback);
     }
 
     // ---- the cluster id
 
     private void requestClusterId() {
         sendHello(outcome -> {
-            if (outcome instanceof Outcome.Answered<Message>(HelloResponse hello) && !hello.getClusterId().isEmpty())
+            if (outcome instanceof Outcome.Answered<Message>(HelloResponse hello)
+                    && !hello.getClusterId().isEmpty())
                 onClusterIdFound(hello.getClusterId());
             else
                 retry("the controllers did not report their cluster id: " + outcome);
@@ -390,7 +392,8 @@ final class ControllerSession {
         if (call.isUnderWay())
             return;
         long sinceMs = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - heartbeatSentNanos);
-        long usualMs = isCompared ? Math.min(heartbeatIntervalMs, COMPARISON_INTERVAL_MS) : heartbeatIntervalMs;
+        long usualMs = isCompared ? Math.min(heartbeatIntervalMs, COMPARISON_INTERVAL_MS)
+                : heartbeatIntervalMs;
         scheduleNext(Math.max(0, (isHeartbeatUrgent ? MIN_HEARTBEAT_GAP_MS : usualMs) - sinceMs));
     }
 

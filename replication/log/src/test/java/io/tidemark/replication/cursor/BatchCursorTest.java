@@ -171,10 +171,11 @@ class BatchCursorTest {
             long producer = random.nextInt(4);
             if (step < 200 && random.nextInt(3) > 0) {
                 open.computeIfAbsent(producer, _ -> new ArrayList<>()).add(write(producer));
-            } else if (open.remove(producer) instanceof List<Long> written && random.nextInt(2) == 0) {
-                committed.addAll(written);
+            } else if (open.containsKey(producer) && random.nextInt(2) == 0) {
+                committed.addAll(open.remove(producer));
                 commit(producer);
             } else {
+                open.remove(producer);
                 abort(producer);
             }
         }
@@ -281,7 +282,8 @@ class BatchCursorTest {
 
     private void abort(long producerId) {
         long marker = append(Batches.marker(producerId, (short) 0, 0, false));
-        if (firstOffsets.remove(producerId) instanceof Long first)
+        Long first = firstOffsets.remove(producerId);
+        if (first != null)
             index.add(new AbortedTransaction(producerId, first, marker, 0));
     }
 

@@ -348,7 +348,8 @@ public final class Partition {
             local.log().beginEpoch(next.leaderEpoch());
         if (next.isPromoted())
             MirrorTransitions.takeOver(local, next.leaderEpoch(), context.clock().wallMs());
-        Leader leader = new Leader(context, local, traffic, trimming, pending, next, this::applyRetentionIfFree);
+        Leader leader = new Leader(context, local, traffic, trimming, pending, next,
+                this::applyRetentionIfFree);
         role = leader;
         leader.begin();
         leadershipListener.run();
@@ -590,7 +591,8 @@ public final class Partition {
     /** Serves a new fetch. A follower's fetch also updates its progress. */
     public FetchedPartition fetch(PartitionFetch fetch, boolean atLeastOneBatch) {
         context.shard().requireOwner(this);
-        FetchedPartition fetched = serve(now -> PartitionReads.serve(local, now, fetch, atLeastOneBatch, true),
+        FetchedPartition fetched = serve(
+                now -> PartitionReads.serve(local, now, fetch, atLeastOneBatch, true),
                 FetchedPartition::failed);
         traffic.topic().fetched(fetched.error());
         return fetched;

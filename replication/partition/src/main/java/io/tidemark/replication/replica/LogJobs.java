@@ -159,7 +159,8 @@ public final class LogJobs {
         if (isTruncating)
             throw local.fault("is truncated twice at once");
         isTruncating = true;
-        Countdown running = new Countdown(pausable.size(), () -> local.stopFlushes(() -> lend(cut, whenTruncated)));
+        Countdown running = new Countdown(pausable.size(),
+                () -> local.stopFlushes(() -> lend(cut, whenTruncated)));
         for (LogJob each : pausable)
             each.pause(running::countDown);
     }

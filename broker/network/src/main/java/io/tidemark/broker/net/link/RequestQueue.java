@@ -53,14 +53,14 @@ public final class RequestQueue implements BrokerLink.Listener {
         final short version;
         final ApiMessage request;
         final int timeoutMs;
-        final Consumer<ApiMessage> onResponse;
+        final Consumer<? super ApiMessage> onResponse;
         final Consumer<LinkFailure> onFailure;
         Shard.Timer timer = () -> {};
 
         /** How many responses the link had received when the call was sent. */
         int responsesBefore;
 
-        QueuedCall(short version, ApiMessage request, int timeoutMs, Consumer<ApiMessage> onResponse,
+        QueuedCall(short version, ApiMessage request, int timeoutMs, Consumer<? super ApiMessage> onResponse,
                 Consumer<LinkFailure> onFailure) {
             this.version = version;
             this.request = request;
@@ -224,7 +224,8 @@ public final class RequestQueue implements BrokerLink.Listener {
      *     for dead, and the link ends
      * @param onResponse gets records that are valid only as long as {@link RequestLink#send} says
      */
-    public void send(short version, ApiMessage request, int timeoutMs, Consumer<ApiMessage> onResponse,
+    public void send(short version, ApiMessage request, int timeoutMs,
+            Consumer<? super ApiMessage> onResponse,
             Consumer<LinkFailure> onFailure) {
         if (ending != null) {
             onFailure.accept(ending);

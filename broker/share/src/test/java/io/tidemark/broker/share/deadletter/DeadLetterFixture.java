@@ -221,7 +221,7 @@ final class DeadLetterFixture {
         if (version < 13)
             throw new AssertionError("version " + version + " to broker " + brokerId);
         if (brokerId == SELF)
-            ownListener.serve(version, request, callback::accept);
+            ownListener.serve(version, request, callback);
         else
             sent.add(new Sent((ProduceRequestData) request, callback));
     }

@@ -20,7 +20,7 @@ public final class DirectRequests {
     }
 
     /** Handles a request on the shard that owns all connections. */
-    public void serve(short version, ApiMessage request, Consumer<ApiMessage> answer) {
+    public void serve(short version, ApiMessage request, Consumer<? super ApiMessage> answer) {
         ApiHandler<?, ?> handler = handlers.get(request.apiKey());
         if (handler == null)
             throw new AssertionError("no handler for " + request);
@@ -29,7 +29,7 @@ public final class DirectRequests {
 
     @SuppressWarnings("unchecked")
     private static <Q extends ApiMessage, R extends ApiMessage> void handle(ApiHandler<Q, R> handler,
-            short version, ApiMessage request, Consumer<ApiMessage> answer) {
+            short version, ApiMessage request, Consumer<? super ApiMessage> answer) {
         RequestHeaderData header = new RequestHeaderData().setRequestApiVersion(version)
                 .setClientId("simulated");
         handler.handle(new ApiRequest<>(CONNECTION, header, (Q) request), new Responder<>() {

@@ -1,9 +1,13 @@
 package io.tidemark.common.tls;
 
 import io.netty.handler.ssl.ClientAuth;
+import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.DiskFile;
 import io.tidemark.common.system.IoReason;
 import io.tidemark.common.system.OsDisk;
+import io.tidemark.common.text.TextEncoding;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -34,7 +38,6 @@ import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.security.auth.SslEngineFactory;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
-import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +49,9 @@ public final class LoadedStores implements SslEngineFactory {
     private static final Set<String> KEY_STORE_SETTINGS = Set.of(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG,
             SslConfigs.SSL_KEYSTORE_PASSWORD_CONFIG, SslConfigs.SSL_KEYSTORE_KEY_CONFIG,
             SslConfigs.SSL_KEYSTORE_CERTIFICATE_CHAIN_CONFIG);
+    /** The bundle of all public authorities has about 200 KiB. */
+    private static final int MAX_PEM_BYTES = 16 << 20;
+
     /** A signature algorithm for each algorithm of keys. */
     private static final Map<String, String> SIGNATURES = Map.of("RSA", "SHA256withRSA", "EC",
             "SHA256withECDSA",
@@ -85,6 +91,7 @@ public final class LoadedStores implements SslEngineFactory {
         Map<String, Object> delegated = new HashMap<>(settings.values());
         if (isPem)
             delegated.keySet().removeAll(KEY_STORE_SETTINGS);
+        inlineTrustedPem(settings, delegated);
         if (TlsContexts.isBoringSslChosen(settings))
             delegated.remove(SslConfigs.SSL_PROVIDER_CONFIG);
         try (DefaultSslEngineFactory kafka = new DefaultSslEngineFactory()) {
@@ -97,6 +104,22 @@ public final class LoadedStores implements SslEngineFactory {
             context.init(TlsContexts.keyManagers(settings, keys).getKeyManagers(),
                     TlsContexts.trustManagers(settings, kafka.truststore()).getTrustManagers(), null);
             return new State(settings, modifiedMs, keys, kafka.truststore(), context);
+        }
+    }
+
+    /** Kafka's factory would read the file as UTF-8, whatever its byte-order mark says. */
+    private static void inlineTrustedPem(TlsSettings settings, Map<String, Object> delegated) throws KeyException {
+        String file = settings.text(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG);
+        if (file.isEmpty() || settings.secret(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG).isPresent()
+                || !settings.text(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG).equals(DefaultSslEngineFactory.PEM_TYPE))
+            return;
+        try {
+            String text = read(Path.of(file));
+            Pem.certificates(text); // Kafka's error for a text without any would not name the file.
+            delegated.put(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG, new Password(text));
+            delegated.remove(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new KeyException("Failed to load " + file + ": " + IoReason.of(e), e);
         }
     }
 
@@ -175,8 +198,18 @@ public final class LoadedStores implements SslEngineFactory {
     private static String pemText(Path location) throws IOException {
         StringJoiner text = new StringJoiner("\n");
         for (Path file : files(location))
-            text.add(Utils.readFileAsString(file.toString()));
+            text.add(read(file));
         return text.toString();
+    }
+
+    private static String read(Path file) throws IOException {
+        try (DiskFile opened = OsDisk.INSTANCE.open(file, Disk.Mode.READ)) {
+            if (opened.size() > MAX_PEM_BYTES)
+                throw new IOException("it is too large for a PEM file");
+            ByteBuffer bytes = ByteBuffer.allocate((int) opened.size());
+            opened.read(bytes, 0);
+            return TextEncoding.decode(bytes.array());
+        }
     }
 
     /** A store is one file, or a directory with the two files of a Kubernetes TLS Secret. */

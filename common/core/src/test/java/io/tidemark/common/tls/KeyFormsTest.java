@@ -10,6 +10,7 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -48,9 +49,11 @@ class KeyFormsTest {
     }
 
     private ListenerTls load(String keys, ListenerPeers peers, String more) throws IOException {
-        return ListenerTls.load(config(keys, more),
-                newest -> TlsSettings.of(newest, "SECURE", SecurityProtocol.SSL),
-                peers);
+        return load(config(keys, more), peers);
+    }
+
+    private static ListenerTls load(NodeConfig config, ListenerPeers peers) throws IOException {
+        return ListenerTls.load(config, newest -> TlsSettings.of(newest, "SECURE", SecurityProtocol.SSL), peers);
     }
 
     private ListenerTls load(String keys, ListenerPeers peers) throws IOException {
@@ -83,6 +86,22 @@ class KeyFormsTest {
                 "\uFEFFBag Attributes\n" + node.getCertificatePathPEM() + block(type, traditional),
                 ListenerPeers.NODES);
         assertThat(HandshakeInMemory.between(tls.server(), tls.client())).isEqualTo("CN=node");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keys.pem", "trusted.pem"})
+    void aFileInUtf16NeedsItsByteOrderMark(String name) throws Exception {
+        NodeConfig config = config(TestAuthority.pem(NODE), "");
+        Path file = directory.resolve(name);
+        String text = Files.readString(file);
+
+        Files.writeString(file, "\uFEFF" + text, StandardCharsets.UTF_16LE);
+        ListenerTls tls = load(config, ListenerPeers.NODES);
+        assertThat(HandshakeInMemory.between(tls.server(), tls.client())).isEqualTo("CN=node");
+
+        Files.writeString(file, text, StandardCharsets.UTF_16LE);
+        assertThatThrownBy(() -> load(config, ListenerPeers.NODES))
+                .hasMessageContainingAll(name, "UTF-16 without a byte-order mark");
     }
 
     @Test

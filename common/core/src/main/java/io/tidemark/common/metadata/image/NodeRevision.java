@@ -53,9 +53,7 @@ public final class NodeRevision {
     /** Returns why this node does not run beside one with these features, as sentences; empty if it does. */
     public static Optional<String> refusal(int nodeId, List<SupportedFeature> features) {
         return of(features) >= PREVIOUS ? Optional.empty()
-                : Optional.of(
-                        ("Node %1$d runs a release older than %2$s, which cannot run beside releases newer"
-                                + " than %2$s. Upgrade all nodes to %2$s first, or stop all nodes and upgrade them together.")
-                                .formatted(nodeId, PREVIOUS_RELEASE));
+                : Optional.of(("Node %1$d runs a release older than %2$s. Upgrade all nodes to %2$s first,"
+                        + " or stop all nodes and upgrade them together.").formatted(nodeId, PREVIOUS_RELEASE));
     }
 }

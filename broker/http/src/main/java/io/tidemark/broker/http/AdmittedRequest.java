@@ -21,7 +21,7 @@ public sealed interface AdmittedRequest {
                 AdmittedRequest {
         @Override
         public int maxBodyBytes() {
-            return HttpLimits.MAX_BODY_BYTES;
+            return HttpLimits.MAX_RECORDS_BODY_BYTES;
         }
     }
 

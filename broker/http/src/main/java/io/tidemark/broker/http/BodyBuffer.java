@@ -43,8 +43,6 @@ final class BodyBuffer {
 
     void append(ByteBuf content) throws HttpRefusal {
         int end = length + content.readableBytes();
-        if (end > HttpLimits.MAX_BODY_BYTES)
-            throw HttpRefusal.bodyTooLarge();
         int heapBytes = HEAP_PER_BYTE * end;
         if (heapBytes > HttpLimits.CHUNK_BYTES && !budget.admits(reservedBytes + heapBytes - countedBytes))
             throw HttpRefusal.noMemory();
@@ -57,7 +55,7 @@ final class BodyBuffer {
 
     /** Halves the expected length as often as possible, so that the last array fits the body exactly. */
     private int capacityFor(int end) {
-        int capacity = expectedBytes >= end ? expectedBytes : HttpLimits.MAX_BODY_BYTES;
+        int capacity = expectedBytes >= end ? expectedBytes : HttpLimits.MAX_RECORDS_BODY_BYTES;
         while (capacity / 2 >= end)
             capacity = Math.ceilDiv(capacity, 2);
         return capacity;

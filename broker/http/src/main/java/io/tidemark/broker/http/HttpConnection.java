@@ -44,6 +44,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         /** Prepares a new connection, before the handlers of HTTP are added. */
         void onAccepted(SocketChannel channel, InetAddress client);
 
+        default boolean isForRecords(RequestHead head) {
+            return false;
+        }
+
         /** Decides how a request is served, before its body is read. Must complete on the event loop. */
         CompletableFuture<AdmittedRequest> admit(RequestHead head, HttpRequest request, Channel channel,
                 InetAddress client) throws HttpRefusal;
@@ -137,7 +141,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         requireDecoded(request);
         declaredCharset = HttpUtil.getCharset(request, StandardCharsets.UTF_8);
         head = Optional.of(RequestHead.of(request));
-        head.get().checkBody(HttpUtil.getContentLength(request, 0L));
+        head.get().checkBody(HttpUtil.getContentLength(request, 0L), service.isForRecords(head.get()));
         CompletableFuture<AdmittedRequest> admission = service.admit(head.get(), request, channel, client);
         enter(new State.Authenticating());
         admission.whenComplete((admitted, failure) -> {

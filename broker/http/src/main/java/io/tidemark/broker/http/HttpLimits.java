@@ -8,6 +8,8 @@ package io.tidemark.broker.http;
  *     client's reading of the reply
  */
 public record HttpLimits(int maxConnections, long maxBufferedBytes, long timeoutMs) {
+    /** A full chunk of Fluent Bit, 2 MB of MessagePack, becomes up to 7 MB of JSON. */
+    public static final int MAX_RECORDS_BODY_BYTES = 8 << 20;
     static final int MAX_LINE_BYTES = 8 << 10;
     static final int MAX_HEADER_BYTES = 16 << 10;
     static final int MAX_HEADERS = 100;

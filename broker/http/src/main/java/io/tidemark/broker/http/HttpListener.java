@@ -111,6 +111,11 @@ public final class HttpListener {
         }
 
         @Override
+        public boolean isForRecords(RequestHead head) {
+            return records.serves(head);
+        }
+
+        @Override
         public CompletableFuture<AdmittedRequest> admit(RequestHead head, HttpRequest request,
                 Channel channel,
                 InetAddress client) throws HttpRefusal {

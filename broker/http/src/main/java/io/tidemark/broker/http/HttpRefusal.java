@@ -18,10 +18,6 @@ public final class HttpRefusal extends Exception {
         this.status = status.code();
     }
 
-    static HttpRefusal bodyTooLarge() {
-        return bodyTooLarge(HttpLimits.MAX_BODY_BYTES);
-    }
-
     static HttpRefusal bodyTooLarge(int maxBytes) {
         return new HttpRefusal(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
                 "The request body is larger than the limit of " + maxBytes + " bytes.");

@@ -39,12 +39,23 @@ public record RequestHead(String method, List<String> path, Map<String, List<Str
     }
 
     /** Refuses a body that cannot be read. The path is known by now, so the refusal has the format of its application. */
-    void checkBody(long declaredBytes) throws HttpRefusal {
-        if (declaredBytes > HttpLimits.MAX_BODY_BYTES)
-            throw HttpRefusal.bodyTooLarge();
+    void checkBody(long declaredBytes, boolean isForRecords) throws HttpRefusal {
+        int maxBytes = isForRecords ? HttpLimits.MAX_RECORDS_BODY_BYTES : HttpLimits.MAX_BODY_BYTES;
+        if (declaredBytes > maxBytes)
+            throw HttpRefusal.bodyTooLarge(maxBytes);
         allowOnly("transfer-encoding", "chunked", HttpResponseStatus.NOT_IMPLEMENTED);
-        allowOnly("content-encoding", "identity", HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE);
+        allowOnly("content-encoding", isForRecords && !hasEncoding("identity") ? "gzip" : "identity",
+                HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE);
         allowOnly("expect", "100-continue", HttpResponseStatus.EXPECTATION_FAILED);
+    }
+
+    /** Returns whether the body is compressed with gzip. */
+    public boolean isCompressed() {
+        return hasEncoding("gzip");
+    }
+
+    private boolean hasEncoding(String name) {
+        return name.equalsIgnoreCase(headers.get("content-encoding"));
     }
 
     private void allowOnly(String name, String value, HttpResponseStatus otherwise) throws HttpRefusal {

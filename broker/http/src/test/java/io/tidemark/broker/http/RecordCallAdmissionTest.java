@@ -66,7 +66,7 @@ class RecordCallAdmissionTest {
 
     @Test
     void aBodyThatCannotBeReadIsRefusedInTheFormatOfRecords() throws Exception {
-        for (String header : List.of("Content-Length: 5000000", "Content-Encoding: gzip"))
+        for (String header : List.of("Content-Length: 9000000", "Content-Encoding: br"))
             assertThat(node.connect().send("POST /records HTTP/1.1\n" + header + "\n\n").read().body())
                     .startsWith("records refused");
     }

@@ -24,6 +24,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -215,6 +217,8 @@ final class ModelBrokers implements LinkDialer {
         private ApiMessage serve(ApiMessage request) {
             return switch (request) {
                 case MetadataRequestData _ -> metadata();
+                case DescribeConfigsRequestData _ -> new DescribeConfigsResponseData()
+                        .setResults(List.of(new DescribeConfigsResponseData.DescribeConfigsResult()));
                 case FindCoordinatorRequestData _ ->
                     new FindCoordinatorResponseData().setNodeId(1).setErrorCode(
                             (hasCoordinator ? Errors.NONE : Errors.COORDINATOR_NOT_AVAILABLE).code());

@@ -133,7 +133,7 @@ class RecordsOverHttpTest {
         node.post(ROOT, "/topics/missing", V2_JSON, one).assertFails(404, "40401");
         node.post(ROOT, "/topics/empty", V2_JSON, "{\"records\":[{},{\"partition\":1}]}").assertFails(404,
                 "40402");
-        node.post(ROOT, "/topics/empty", JSON, one).assertFails(415, "FORMAT");
+        node.post(ROOT, "/topics/empty", "text/plain", one).assertFails(415, "FORMAT");
         node.post(ROOT, "/topics/__consumer_offsets/x", V2_JSON, one).assertFails(404, "openapi.json");
         node.post(ROOT, "/consumers/g", JSON, "{}").assertFails(501, "/queues/GROUP/receive");
         node.get(ROOT, "/queues/g/receive").assertFails(405, "POST");

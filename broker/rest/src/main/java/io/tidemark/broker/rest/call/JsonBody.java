@@ -113,7 +113,15 @@ public final class JsonBody {
     }
 
     public int number(int min, int max) {
-        String text = Utils.utf8(slice().raw());
+        return number(Utils.utf8(slice().raw()), min, max);
+    }
+
+    /** Reads a number that may be in quotes, as Confluent's proxy allows. */
+    public int quotableNumber(int min, int max) {
+        return scanner.peek() == '"' ? number(text(), min, max) : number(min, max);
+    }
+
+    private int number(String text, int min, int max) {
         if (!SMALL_NUMBER.matcher(text).matches() || Long.parseLong(text) < min || Long.parseLong(text) > max)
             throw invalid("must be a whole number from " + min + " to " + max);
         return Integer.parseInt(text);

@@ -1,13 +1,18 @@
 package io.tidemark.broker.rest.call;
 
 import io.tidemark.broker.http.HttpApplication;
+import io.tidemark.broker.http.HttpLimits;
 import io.tidemark.broker.http.RecordCall;
 import io.tidemark.common.status.Delegation;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
 
 /**
  * A call with the delegation for its user. Its methods throw a {@link RestError} for what is malformed.
@@ -42,7 +47,22 @@ public record RestCall(Delegation user, RecordCall http, Map<String, String> var
     public byte[] jsonBody() {
         if (!contentType().equals(JsonReplies.JSON))
             throw new RestError(415, 415, "The Content-Type must be " + JsonReplies.JSON + ".");
-        return http.body();
+        return body();
+    }
+
+    /** Returns the body. Each call decompresses it again, if it was sent with gzip. */
+    public byte[] body() {
+        if (!http.head().isCompressed())
+            return http.body();
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(http.body()))) {
+            byte[] body = in.readNBytes(HttpLimits.MAX_RECORDS_BODY_BYTES);
+            if (in.read() >= 0)
+                throw RestError.tooLarge("The decompressed body is larger than the limit of "
+                        + HttpLimits.MAX_RECORDS_BODY_BYTES + " bytes.");
+            return body;
+        } catch (IOException _) {
+            throw RestError.malformed("The Content-Encoding is gzip, but the body is not gzip, or is damaged.");
+        }
     }
 
     /** Refuses other parameters, since a misspelled one would silently have its default. */

@@ -1,6 +1,7 @@
 package io.tidemark.broker.rest.write;
 
 import io.tidemark.broker.rest.call.JsonBody;
+import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.JsonSlice;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.schema.SchemaQuery;
@@ -83,17 +84,17 @@ final class V2Body {
 
     V2Body(String contentType, String topic, int partitionOfPath) {
         Matcher type = MEDIA_TYPE.matcher(contentType);
-        if (!type.matches())
+        if (!type.matches() && !contentType.equals(JsonReplies.JSON))
             throw new RestError(415, 415,
-                    "The Content-Type must be application/vnd.kafka.FORMAT.v2+json, where"
+                    "The Content-Type must be application/json or application/vnd.kafka.FORMAT.v2+json, where"
                             + " FORMAT is json, text, binary, avro, protobuf or jsonschema.");
-        format = type.group(1);
+        format = type.matches() ? type.group(1) : "json";
         this.topic = topic;
         this.partitionOfPath = partitionOfPath;
     }
 
-    List<SubmittedRecord> read(byte[] body) {
-        List<RawRecord> records = JsonBody.readOne(body, this::request);
+    List<SubmittedRecord> read(byte[] body, int maxRecords) {
+        List<RawRecord> records = JsonBody.readOne(body, json -> request(json, maxRecords));
         if (records.isEmpty())
             throw RestError.invalid("The body needs an array 'records' that is not empty.");
         List<SubmittedRecord> submitted = new ArrayList<>(records.size());
@@ -104,19 +105,19 @@ final class V2Body {
         return submitted;
     }
 
-    private List<RawRecord> request(JsonBody json) {
+    private List<RawRecord> request(JsonBody json, int maxRecords) {
         List<RawRecord> records = null;
         while (json.nextField()) {
             switch (json.fieldName()) {
                 case "records" -> {
                     if (records != null)
                         throw json.invalid("is given twice");
-                    records = json.array(SubmittedRecord.MAX_PER_REQUEST, this::record);
+                    records = json.array(maxRecords, this::record);
                 }
                 case "key_schema" -> keys.text = json.text();
                 case "value_schema" -> values.text = json.text();
-                case "key_schema_id" -> keys.id = json.number(1, Integer.MAX_VALUE);
-                case "value_schema_id" -> values.id = json.number(1, Integer.MAX_VALUE);
+                case "key_schema_id" -> keys.id = json.quotableNumber(1, Integer.MAX_VALUE);
+                case "value_schema_id" -> values.id = json.quotableNumber(1, Integer.MAX_VALUE);
                 default -> throw json
                         .unknownField("records, key_schema, key_schema_id, value_schema and value_schema_id");
             }
@@ -133,7 +134,7 @@ final class V2Body {
             switch (json.fieldName()) {
                 case "key" -> key = json.slice();
                 case "value" -> value = json.slice();
-                case "partition" -> partition = json.number(0, Integer.MAX_VALUE);
+                case "partition" -> partition = json.quotableNumber(0, Integer.MAX_VALUE);
                 case "headers" -> ofRecord = headers.read(json);
                 default -> throw json.unknownField("key, value, partition and headers");
             }

@@ -36,7 +36,7 @@ final class V3Body {
             switch (json.fieldName()) {
                 case "key" -> key = new V3Field(topic + "-key").read(json);
                 case "value" -> value = new V3Field(topic + "-value").read(json);
-                case "partition_id" -> partition = json.number(0, Integer.MAX_VALUE);
+                case "partition_id" -> partition = json.quotableNumber(0, Integer.MAX_VALUE);
                 case "timestamp" -> timestampMs = timestampMs(json);
                 case "headers" -> ofRecord = headers.read(json);
                 default -> throw json.unknownField("key, value, partition_id, timestamp and headers");
@@ -78,8 +78,8 @@ final class V3Body {
                     case "type" -> type = json.text();
                     case "subject" -> subject = json.text();
                     case "schema" -> schema = json.text();
-                    case "schema_id" -> schemaId = json.number(1, Integer.MAX_VALUE);
-                    case "schema_version" -> schemaVersion = json.number(1, Integer.MAX_VALUE);
+                    case "schema_id" -> schemaId = json.quotableNumber(1, Integer.MAX_VALUE);
+                    case "schema_version" -> schemaVersion = json.quotableNumber(1, Integer.MAX_VALUE);
                     case "subject_name_strategy" -> {
                         if (!json.text().equals("TOPIC_NAME"))
                             throw json

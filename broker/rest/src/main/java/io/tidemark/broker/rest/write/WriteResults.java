@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** The records of a request with their results, as replies. The status is 200 only if all of them are written. */
 record WriteResults(List<SubmittedRecord> submitted, Map<SchemaQuery, UsableSchema> schemas,
         List<OutgoingRecord> records) {
+    /** With a message for each of its records, the reply to the largest request would have 50 MB. */
+    private static final int MAX_EXPLAINED_ERRORS = 10_000;
 
     List<RestError> errors() {
         return records.stream().map(each -> each.error).filter(Objects::nonNull).toList();
@@ -35,8 +37,9 @@ record WriteResults(List<SubmittedRecord> submitted, Map<SchemaQuery, UsableSche
             writeSchemaId(json, "key_schema_id", SubmittedRecord::key);
             writeSchemaId(json, "value_schema_id", SubmittedRecord::value);
             json.writeArrayFieldStart("offsets");
+            int explained = 0;
             for (OutgoingRecord each : records)
-                writeOffset(json, each);
+                writeOffset(json, each, each.error != null && explained++ < MAX_EXPLAINED_ERRORS);
             json.writeEndArray();
             json.writeEndObject();
         });
@@ -54,7 +57,8 @@ record WriteResults(List<SubmittedRecord> submitted, Map<SchemaQuery, UsableSche
                 ? schemas.get(query) : null;
     }
 
-    private static void writeOffset(JsonGenerator json, OutgoingRecord record) throws IOException {
+    private static void writeOffset(JsonGenerator json, OutgoingRecord record,
+            boolean isExplained) throws IOException {
         RestError error = record.error;
         json.writeStartObject();
         if (error == null) {
@@ -66,7 +70,7 @@ record WriteResults(List<SubmittedRecord> submitted, Map<SchemaQuery, UsableSche
             json.writeNullField("partition");
             json.writeNullField("offset");
             json.writeNumberField("error_code", error.code());
-            json.writeStringField("error", error.brief());
+            json.writeStringField("error", isExplained ? error.brief() : "It has failed.");
         }
         json.writeEndObject();
     }

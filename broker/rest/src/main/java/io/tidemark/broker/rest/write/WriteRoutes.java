@@ -2,6 +2,7 @@ package io.tidemark.broker.rest.write;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.tidemark.broker.http.HttpLimits;
 import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.rest.call.RestCall;
 import io.tidemark.broker.rest.call.RestError;
@@ -24,16 +25,21 @@ import java.util.function.Supplier;
 /** The routes that write. Called on the workers. */
 public final class WriteRoutes {
     /** Twice the limit of a body: the defaults of a schema can make a value larger than its JSON. */
-    private static final int MAX_ENCODED_BYTES = 8 << 20;
+    private static final int MAX_ENCODED_BYTES = 2 * HttpLimits.MAX_RECORDS_BODY_BYTES;
     /** The heap of the objects for a record or a header, with its part of the reply. */
     private static final int HEAP_BYTES_PER_OBJECT = 400;
     private static final int HEAP_SHARE = 8;
+    /** More than a chunk of Fluent Bit can have, which it sends as one request of v2 and cannot split. */
+    private static final int MAX_V2_RECORDS = 120_000;
+    /** A small heap lowers that limit, so that one request cannot take more than a fifth of it. */
+    private static final int HEAP_BYTES_PER_V2_RECORD = 5 * HEAP_BYTES_PER_OBJECT;
 
     private final Gateway gateway;
     private final SchemaAccess schemas;
     private final String clusterId;
     /** The records in progress. Their bodies are in the listener's budget. */
     private final MemoryBudget budget;
+    private final int maxV2Records;
     private final AtomicInteger turns = new AtomicInteger();
 
     public WriteRoutes(Gateway gateway, SchemaAccess schemas, String clusterId, long heapBytes) {
@@ -41,20 +47,34 @@ public final class WriteRoutes {
         this.schemas = schemas;
         this.clusterId = clusterId;
         budget = new MemoryBudget(heapBytes / HEAP_SHARE);
+        maxV2Records = Math.clamp(heapBytes / HEAP_BYTES_PER_V2_RECORD, SubmittedRecord.MAX_PER_REQUEST,
+                MAX_V2_RECORDS);
     }
 
     public CompletableFuture<HttpReply> v2(RestCall call) {
         int partition = call.variables().containsKey("partition") ? call.partition()
                 : SubmittedRecord.ANY_PARTITION;
-        return write(call, new V2Body(call.contentType(), call.topic(), partition).read(call.http().body()),
-                WriteResults::toV2);
+        V2Body reader = new V2Body(call.contentType(), call.topic(), partition);
+        return holding(call, call::body,
+                body -> write(call, reader.read(body, maxV2Records), WriteResults::toV2));
     }
 
     public CompletableFuture<HttpReply> v3(RestCall call) {
         if (!call.variable("cluster").equals(clusterId))
             throw new RestError(404, 404, "This is the cluster " + clusterId + ".");
-        return write(call, new V3Body(call.topic()).read(call.jsonBody()),
-                results -> results.toV3(clusterId, call.topic()));
+        return holding(call, call::jsonBody, body -> write(call, new V3Body(call.topic()).read(body),
+                results -> results.toV3(clusterId, call.topic())));
+    }
+
+    /**
+     * Runs a write with its body. The listener counts only the bytes that were sent, so decompressed ones are counted
+     * here. A node without room refuses the write before it decompresses or parses anything.
+     */
+    private CompletableFuture<HttpReply> holding(RestCall call, Supplier<byte[]> source,
+            Function<byte[], CompletableFuture<HttpReply>> write) {
+        requireRoom(0);
+        byte[] body = source.get();
+        return within(call.http().head().isCompressed() ? body.length : 0, () -> write.apply(body));
     }
 
     private CompletableFuture<HttpReply> write(RestCall call, List<SubmittedRecord> submitted,
@@ -62,8 +82,10 @@ public final class WriteRoutes {
         TopicQuery topic = TopicQuery.byName(call.user(), call.topic());
         Set<SchemaQuery> queries = SubmittedRecord.schemasOf(submitted);
         long objects = submitted.size() + submitted.stream().mapToLong(each -> each.headers().size()).sum();
-        Function<Map<SchemaQuery, UsableSchema>, CompletableFuture<HttpReply>> send = found -> send(topic,
-                new WriteResults(submitted, found, encode(submitted, found)), reply);
+        Function<Map<SchemaQuery, UsableSchema>, CompletableFuture<HttpReply>> send = found -> {
+            requireRoom(HEAP_BYTES_PER_OBJECT * objects);
+            return send(topic, new WriteResults(submitted, found, encode(submitted, found)), reply);
+        };
         // The topic comes first, so that a misspelled one registers no schema.
         return within(HEAP_BYTES_PER_OBJECT * objects, () -> queries.isEmpty() ? send.apply(Map.of())
                 : gateway.route(topic).thenCompose(_ -> schemas.resolve(call, queries, (_, error) -> {
@@ -100,12 +122,16 @@ public final class WriteRoutes {
                         }, gateway.workers()));
     }
 
-    /** Runs a step whose memory exists already, so it is admitted unless the budget is used up. */
+    /** Counts the memory of a step while it runs. */
     private CompletableFuture<HttpReply> within(long heapBytes, Supplier<CompletableFuture<HttpReply>> step) {
-        if (!budget.admits(1))
-            throw RestError.unavailable("Too many records are being written; try again.");
         budget.add(heapBytes);
         return completedFuture(step).thenCompose(Supplier::get)
                 .whenComplete((_, _) -> budget.add(-heapBytes));
+    }
+
+    /** Refuses a write if the others have used up the budget. So one that is larger than the budget can run alone. */
+    private void requireRoom(long ownBytes) {
+        if (!budget.admits(1 - ownBytes))
+            throw RestError.unavailable("Too many records are being written; try again.");
     }
 }

@@ -23,7 +23,7 @@ class WriteBodiesTest {
     private static List<String> values(String format, byte[] body) {
         List<SubmittedRecord> records = format.equals("v3") ? new V3Body("t").read(body)
                 : new V2Body("application/vnd.kafka." + format + ".v2+json", "t",
-                        SubmittedRecord.ANY_PARTITION).read(body);
+                        SubmittedRecord.ANY_PARTITION).read(body, SubmittedRecord.MAX_PER_REQUEST);
         SubmittedRecord.schemasOf(records);
         return records.stream().map(each -> each.encode(0, Map.of(), 0).value)
                 .map(each -> each == null ? "(tombstone)" : Utils.utf8(each)).toList();

@@ -47,7 +47,7 @@ public final class WriteBodyFuzzer implements FuzzTarget {
             List<SubmittedRecord> records = format.equals("v3") ? new V3Body("t").read(body)
                     : new V2Body("application/vnd.kafka." + format + ".v2+json", "t",
                             SubmittedRecord.ANY_PARTITION)
-                            .read(body);
+                            .read(body, SubmittedRecord.MAX_PER_REQUEST);
             if (SubmittedRecord.schemasOf(records).isEmpty())
                 check(format, body, records);
             return true;

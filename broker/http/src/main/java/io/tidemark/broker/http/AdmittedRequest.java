@@ -25,6 +25,22 @@ public sealed interface AdmittedRequest {
         }
     }
 
+    /** A request for records that is served part by part, unless its body ends at once. */
+    record OfParts(BodyParts parts, OfRecords each) implements AdmittedRequest {
+        @Override
+        public int maxBodyBytes() {
+            return each.maxBodyBytes();
+        }
+    }
+
+    /** A request for records whose sender is unknown until the signature of its body has been checked. */
+    record OfSigned(OfRecords checked) implements AdmittedRequest {
+        @Override
+        public int maxBodyBytes() {
+            return HttpLimits.MAX_SIGNED_BODY_BYTES;
+        }
+    }
+
     static AdmittedRequest ofUser(Function<String, CompletableFuture<HttpReply>> serve) {
         return new OfText(HttpLimits.MAX_BODY_BYTES, serve);
     }

@@ -95,6 +95,17 @@ final class BodyBuffer {
         return true;
     }
 
+    /** Counts what a {@link StreamedRequest} holds instead of a body, and returns whether there is room for more. */
+    boolean holdStreamed(long heapBytes) {
+        count(heapBytes);
+        return heapBytes <= HttpLimits.CHUNK_BYTES || budget.admits(reservedBytes + 1);
+    }
+
+    /** Returns whether a stream may run ahead of its client. That must leave half of the memory for records to others. */
+    boolean hasRoomForBacklog() {
+        return budget.usedBytes() < (budget.limitBytes() - reservedBytes) / 2;
+    }
+
     void release() {
         bytes = EMPTY;
         length = 0;

@@ -65,6 +65,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
         record Receiving(AdmittedRequest request) implements State {}
 
+        record Streaming(StreamedRequest request) implements State {}
+
         record Calling() implements State {}
 
         record Replying() implements State {}
@@ -78,6 +80,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private final InetAddress client;
     private final PausableRequestDecoder decoder;
     private final BodyBuffer body;
+    /** Stands for this connection among the {@link UnprovenBodies}. */
+    private final Runnable eviction = () -> refuse(HttpRefusal.noMemory());
     private State state = new State.Idle();
     private Shard.Timer timeout;
     private boolean keepsAlive = true;
@@ -104,6 +108,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void enter(State next) {
+        server.unproven().remove(eviction);
         state = next;
         restartTimer(server.limits().timeoutMs());
         if (next instanceof State.Idle || next instanceof State.Receiving)
@@ -129,7 +134,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             else
                 onContent((HttpContent) message);
         } catch (HttpRefusal refusal) {
-            refuse(refusal);
+            if (state instanceof State.Streaming(StreamedRequest request))
+                request.stop(refusal);
+            else
+                refuse(refusal);
         }
     }
 
@@ -161,8 +169,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void onAdmitted(HttpRequest request, AdmittedRequest admitted) {
         try {
-            boolean asksForRecords = admitted instanceof AdmittedRequest.OfRecords;
-            countRecords(asksForRecords);
+            if (HttpUtil.getContentLength(request, 0) > admitted.maxBodyBytes())
+                throw HttpRefusal.bodyTooLarge(admitted.maxBodyBytes());
+            boolean asksForRecords = !(admitted instanceof AdmittedRequest.OfText);
+            // Anyone can claim a signature, which must not use up the connections of users.
+            countRecords(asksForRecords && !(admitted instanceof AdmittedRequest.OfSigned));
             body.expect(HttpUtil.getContentLength(request, 0), asksForRecords);
             if (isReceived)
                 call(admitted);
@@ -188,7 +199,15 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void onContent(HttpContent content) throws HttpRefusal {
         requireDecoded(content);
-        receivedBytes += content.content().readableBytes();
+        int bytes = content.content().readableBytes();
+        if (state instanceof State.Receiving(AdmittedRequest.OfParts request))
+            streamIfLong(request, bytes);
+        receivedBytes += bytes;
+        if (state instanceof State.Streaming(StreamedRequest request)) {
+            isReceived = content instanceof LastHttpContent;
+            request.onContent(content.content(), isReceived);
+            return;
+        }
         if (state instanceof State.Receiving(AdmittedRequest admitted)
                 && receivedBytes > admitted.maxBodyBytes())
             throw HttpRefusal.bodyTooLarge(admitted.maxBodyBytes());
@@ -196,6 +215,80 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         isReceived = content instanceof LastHttpContent;
         if (isReceived && state instanceof State.Receiving(AdmittedRequest admitted))
             call(admitted);
+        else if (state instanceof State.Receiving(AdmittedRequest.OfSigned _))
+            server.unproven().add(eviction, bytes);
+    }
+
+    /** Serves a request part by part once its body has taken too long, or has become too large, to be served whole. */
+    private void streamIfLong(AdmittedRequest.OfParts request, int moreBytes) {
+        if (receivedBytes + moreBytes > HttpLimits.MAX_BODY_BYTES)
+            stream(request);
+        else if (receivedBytes == 0 && moreBytes > 0)
+            restartTimer(HttpLimits.WHOLE_BODY_MS);
+    }
+
+    private StreamedRequest stream(AdmittedRequest.OfParts request) {
+        keepsAlive = false;
+        interrupted = new CompletableFuture<>();
+        StreamedRequest streamed = new StreamedRequest(request.parts(), new PartExchange(request.each()), channel,
+                body);
+        state = new State.Streaming(streamed);
+        restartTimer(server.limits().timeoutMs());
+        return streamed;
+    }
+
+    /** Lets a streamed request use this connection. */
+    private final class PartExchange implements StreamedRequest.Exchange {
+        private final AdmittedRequest.OfRecords each;
+
+        PartExchange(AdmittedRequest.OfRecords each) {
+            this.each = each;
+        }
+
+        @Override
+        public CompletableFuture<HttpReply> serve(byte[] part) {
+            return call(each, part).exceptionally(HttpConnection.this::internalError);
+        }
+
+        @Override
+        public HttpReply replyTo(HttpRefusal refusal) {
+            return service.refusal(head, refusal.status(), String.valueOf(refusal.getMessage()));
+        }
+
+        @Override
+        public void begin(HttpReply reply) {
+            HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1,
+                    HttpResponseStatus.valueOf(reply.status()));
+            reply.headers().forEach(response.headers()::set);
+            response.headers().set("Transfer-Encoding", "chunked").set("Connection", "close");
+            service.addHeaders(head, reply.status(), response.headers());
+            server.replied(reply.status());
+            channel.write(response);
+        }
+
+        @Override
+        public void setReading(boolean isReading) {
+            if (isReading)
+                decoder.resume();
+            else
+                decoder.pause();
+        }
+
+        @Override
+        public void onProgress() {
+            if (channel.isActive())
+                restartTimer(server.limits().timeoutMs());
+        }
+
+        @Override
+        public void onEnd() {
+            if (state instanceof State.Closed) {
+                release();
+            } else {
+                enter(new State.Replying());
+                onWritten();
+            }
+        }
     }
 
     private void call(AdmittedRequest request) throws HttpRefusal {
@@ -203,13 +296,18 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         CompletableFuture<HttpReply> result = switch (request) {
             case AdmittedRequest.OfText text ->
                 CompletableFuture.completedFuture(body.takeText(declaredCharset)).thenCompose(text.serve());
-            case AdmittedRequest.OfRecords records -> CompletableFuture.completedFuture(body.takeBytes())
-                    .thenCompose(bytes -> records.serve().apply(bytes, interrupted));
+            case AdmittedRequest.OfRecords records -> call(records, body.takeBytes());
+            case AdmittedRequest.OfParts parts -> call(parts.each(), body.takeBytes());
+            case AdmittedRequest.OfSigned signed -> call(signed.checked(), body.takeBytes());
         };
         enter(new State.Calling());
         result
                 .exceptionally(this::internalError)
                 .thenAccept(reply -> server.loop().dispatch(() -> onResult(reply), () -> {}));
+    }
+
+    private CompletableFuture<HttpReply> call(AdmittedRequest.OfRecords request, byte[] bytes) {
+        return CompletableFuture.completedFuture(bytes).thenCompose(_ -> request.serve().apply(bytes, interrupted));
     }
 
     private HttpReply internalError(Throwable failure) {
@@ -336,11 +434,19 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     // ---- the end
 
     private void onTimeout() {
-        if (state instanceof State.Receiving)
-            refuse(new HttpRefusal(HttpResponseStatus.REQUEST_TIMEOUT,
-                    "The request body did not arrive within " + server.limits().timeoutMs() + " ms."));
+        if (state instanceof State.Receiving(AdmittedRequest.OfParts request) && receivedBytes > 0)
+            stream(request).advance();
+        else if (state instanceof State.Receiving)
+            refuse(lateBody());
+        else if (state instanceof State.Streaming(StreamedRequest request) && request.isIdle())
+            request.stop(lateBody());
         else
             channel.close();
+    }
+
+    private HttpRefusal lateBody() {
+        return new HttpRefusal(HttpResponseStatus.REQUEST_TIMEOUT,
+                "The request body did not arrive within " + server.limits().timeoutMs() + " ms.");
     }
 
     /** Closes the connection, after the reply if a request is in progress. */
@@ -349,6 +455,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         interrupted.complete(null);
         if (state instanceof State.Idle)
             channel.close();
+        else if (state instanceof State.Streaming(StreamedRequest request) && !isReceived)
+            request.stop(new HttpRefusal(HttpResponseStatus.SERVICE_UNAVAILABLE,
+                    "This node is stopping; send the remaining records to another one."));
     }
 
     /** If the service allows half-closure, a client that has ended its output still gets the reply to its request. */
@@ -362,9 +471,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     @Override
     public void channelUnregistered(ChannelHandlerContext context) {
         timeout.cancel();
-        if (!(state instanceof State.Authenticating || state instanceof State.Calling))
-            release();
+        server.unproven().remove(eviction);
+        State last = state;
         state = new State.Closed();
+        if (last instanceof State.Streaming(StreamedRequest request))
+            request.advance();
+        else if (!(last instanceof State.Authenticating || last instanceof State.Calling))
+            release();
         interrupted.complete(null);
     }
 

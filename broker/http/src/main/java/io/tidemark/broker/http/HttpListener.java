@@ -152,6 +152,11 @@ public final class HttpListener {
         /** Admits a request for records, or answers a browser's question about it (CORS). */
         private CompletableFuture<AdmittedRequest> admitRecords(RequestHead head, RequestLogin login)
                 throws HttpRefusal {
+            Optional<BodySignature> signature = records.signatureOf(head);
+            // A foreign page cannot sign, so the checks for browsers do not apply.
+            if (signature.isPresent())
+                return completedFuture(new AdmittedRequest.OfSigned(
+                        afterLogin(head, body -> login.bySignature(signature.get(), body))));
             if (allowedOrigin(head).isEmpty())
                 browsers.checkRecords(head.headers());
             else if (head.method().equals("OPTIONS"))
@@ -160,9 +165,26 @@ public final class HttpListener {
                         .answered(
                                 new HttpReply(HttpResponseStatus.OK.code(), PREFLIGHT,
                                         ByteBuffer.allocate(0))));
+            Optional<BodyParts> parts = head.headers().containsKey("transfer-encoding") ? records.partsOf(head)
+                    : Optional.empty();
+            // A stream may outlast its password or its token, so each part logs in again.
+            if (parts.isPresent())
+                return login.byRequest().thenApply(
+                        _ -> new AdmittedRequest.OfParts(parts.get(), afterLogin(head, _ -> login.byRequest())));
             return login.byRequest().thenApply(caller -> new AdmittedRequest.OfRecords(
                     (body, interrupted) -> records.handle(new RecordCall(caller, head, body, interrupted),
                             application)));
+        }
+
+        /** Returns a request whose client is authenticated once the body is there. */
+        private AdmittedRequest.OfRecords afterLogin(RequestHead head,
+                Function<byte[], CompletableFuture<HttpCaller>> login) {
+            return new AdmittedRequest.OfRecords((body, interrupted) -> login.apply(body)
+                    .thenCompose(
+                            caller -> records.handle(new RecordCall(caller, head, body, interrupted), application))
+                    .exceptionallyCompose(failure -> failure.getCause() instanceof HttpRefusal refusal
+                            ? completedFuture(records.refusal(refusal.status(), String.valueOf(refusal.getMessage())))
+                            : CompletableFuture.failedFuture(failure)));
         }
 
         /** Lets an allowed page read a reply, also a refusal. */

@@ -13,7 +13,7 @@ public final class HttpRefusal extends Exception {
 
     private final int status;
 
-    HttpRefusal(HttpResponseStatus status, String message) {
+    public HttpRefusal(HttpResponseStatus status, String message) {
         super(message, null, false, false);
         this.status = status.code();
     }

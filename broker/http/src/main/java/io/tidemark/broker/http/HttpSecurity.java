@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Encrypts connections and identifies their clients, as the endpoint's Kafka listener does. Owned by the event loop. */
 final class HttpSecurity {
+    private static final String NO_CERTIFICATE = "client certificates are required; begin http.listener with https://";
+
     private final HttpEnvironment node;
     private final HttpEndpoint endpoint;
     private final Executor pool;
@@ -74,11 +77,32 @@ final class HttpSecurity {
         InetAddress client = source.address();
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls == null && requiresCertificate())
-            return forbid(client, "client certificates are required; begin http.listener with https://");
+            return forbid(client, NO_CERTIFICATE);
         if (logins != null)
             return logins.authenticate(header, isProven, channel, source);
         return withoutLogin(tls, channel, client)
                 .thenApply(principal -> HttpUser.withoutAccount(channel, client, principal));
+    }
+
+    /** Returns who has signed a body. Completes on the event loop, or fails with an {@link HttpRefusal}. */
+    CompletableFuture<HttpUser> authenticate(BodySignature signature, byte[] body, Channel channel,
+            InetAddress client) {
+        if (channel.pipeline().get(SslHandler.class) == null && requiresCertificate())
+            return forbid(client, NO_CERTIFICATE);
+        try {
+            return CompletableFuture.supplyAsync(() -> signature.matches(body), pool).thenComposeAsync(isRight -> {
+                if (isRight)
+                    return CompletableFuture
+                            .completedFuture(HttpUser.withoutAccount(channel, client, signature.user()));
+                node.logRefusal("wrong signature", client,
+                        "the signature of its request as " + signature.user() + " matches no secret");
+                return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.UNAUTHORIZED,
+                        "The signature does not match the body; check the secret."));
+            }, channel.eventLoop());
+        } catch (RejectedExecutionException _) {
+            return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.TOO_MANY_REQUESTS,
+                    "Too many logins are in progress; try again."));
+        }
     }
 
     private CompletableFuture<KafkaPrincipal> withoutLogin(@Nullable SslHandler tls, Channel channel,

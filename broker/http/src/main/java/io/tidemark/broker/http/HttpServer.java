@@ -46,6 +46,7 @@ final class HttpServer implements MetricSource {
     private final HttpLimits limits;
     private final @Nullable HttpEnvironment node;
     private final MemoryBudget bodies;
+    private final UnprovenBodies unproven;
     private final ShardGroup loops;
     private final ChannelGroup connections;
     private final AtomicInteger open = new AtomicInteger();
@@ -68,6 +69,7 @@ final class HttpServer implements MetricSource {
         this.limits = limits;
         this.node = node;
         bodies = new MemoryBudget(limits.maxBufferedBytes());
+        unproven = new UnprovenBodies(limits);
         loops = ShardGroup.start(name, 1, faults);
         connections = new DefaultChannelGroup(loops.shard(0).eventLoop());
     }
@@ -83,6 +85,10 @@ final class HttpServer implements MetricSource {
 
     HttpLimits limits() {
         return limits;
+    }
+
+    UnprovenBodies unproven() {
+        return unproven;
     }
 
     /** Starts to accept connections. */
@@ -164,6 +170,8 @@ final class HttpServer implements MetricSource {
                 .add(refusedConnections.get());
         page.gauge("tidemark_http_buffered_bytes", "The heap that bodies of HTTP requests and replies take.")
                 .add(bodies.usedBytes());
+        page.counter("tidemark_http_evicted_bodies_total",
+                "Unfinished bodies of signed webhooks that were refused to make room.").add(unproven.evictions());
         MetricFamily replies = page.counter("tidemark_http_responses_total",
                 "HTTP responses, by their status.",
                 "status");

@@ -1,5 +1,6 @@
 package io.tidemark.broker.http;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -11,6 +12,20 @@ public interface RecordApplication {
 
     /** Returns whether pages of an origin, such as {@code https://example.com}, may call it from a browser. */
     boolean allowsOrigin(String origin);
+
+    /**
+     * Returns the signature of a request that has one in place of a login.
+     *
+     * @throws HttpRefusal if the request needs a signature, and its head shows that it has no valid one
+     */
+    default Optional<BodySignature> signatureOf(RequestHead request) throws HttpRefusal {
+        return Optional.empty();
+    }
+
+    /** Returns how to cut the chunked body of a request, if each part of it may be a call of its own. */
+    default Optional<BodyParts> partsOf(RequestHead request) {
+        return Optional.empty();
+    }
 
     /**
      * Returns the reply to a call. It may complete on any thread, and must do so within a bounded time.

@@ -51,8 +51,16 @@ public final class RequestLogin {
         return authenticate(credentials, true);
     }
 
+    CompletableFuture<HttpCaller> bySignature(BodySignature signature, byte[] body) {
+        return attach(security.authenticate(signature, body, channel, source.address()));
+    }
+
     private CompletableFuture<HttpCaller> authenticate(@Nullable String credentials, boolean isProven) {
-        return security.authenticate(credentials, isProven, channel, source)
+        return attach(security.authenticate(credentials, isProven, channel, source));
+    }
+
+    private CompletableFuture<HttpCaller> attach(CompletableFuture<HttpUser> login) {
+        return login
                 .thenCompose(user -> user.tryAttach()
                         ? CompletableFuture.completedFuture(
                                 new AuthorizedCaller(user.principal(), source.address(), authorization))

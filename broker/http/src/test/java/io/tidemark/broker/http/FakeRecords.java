@@ -2,11 +2,14 @@ package io.tidemark.broker.http;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** An application for records below {@code /records}, whose calls the test completes. */
 final class FakeRecords implements RecordApplication {
@@ -24,6 +27,38 @@ final class FakeRecords implements RecordApplication {
     @Override
     public boolean allowsOrigin(String origin) {
         return origin.equals(ALLOWED_ORIGIN);
+    }
+
+    /** Below {@code signed}, a body is genuine if it begins with {@code x}. */
+    @Override
+    public Optional<BodySignature> signatureOf(RequestHead request) {
+        return Optional.<BodySignature>of(new BodySignature() {
+            @Override
+            public KafkaPrincipal user() {
+                return new KafkaPrincipal(KafkaPrincipal.USER_TYPE, "hook");
+            }
+
+            @Override
+            public boolean matches(byte[] body) {
+                return body[0] == 'x';
+            }
+        }).filter(_ -> request.path().contains("signed"));
+    }
+
+    /** Each part ends with a semicolon, and its answer is the body of its reply. */
+    @Override
+    public Optional<BodyParts> partsOf(RequestHead request) {
+        return Optional.<BodyParts>of(new BodyParts() {
+            @Override
+            public int next(ByteBuffer input, boolean isLast) {
+                return Unpooled.wrappedBuffer(input).bytesBefore((byte) ';') + 1;
+            }
+
+            @Override
+            public Optional<PartAnswer> answer(HttpReply reply) {
+                return Optional.of(new PartAnswer(reply.body(), reply.status() == 404));
+            }
+        }).filter(_ -> request.path().contains("parts"));
     }
 
     @Override

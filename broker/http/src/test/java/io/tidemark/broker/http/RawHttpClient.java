@@ -46,6 +46,11 @@ final class RawHttpClient implements AutoCloseable {
         return head.toString();
     }
 
+    /** Returns all that follows, until the server ends its output. */
+    String readRest() throws IOException {
+        return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
+    }
+
     boolean isClosedByServer() throws IOException {
         return socket.getInputStream().read() < 0;
     }

@@ -65,6 +65,33 @@ class RecordCallAdmissionTest {
     }
 
     @Test
+    void onlyAGenuineBodyIsServedAndAsTheUserOfItsSignature() throws Exception {
+        assertThat(node.connect().send("POST /records/signed/later HTTP/1.1\nContent-Length: 1\n\ny").read().status())
+                .isEqualTo(401);
+        assertThat(node.connect().send("POST /records/signed/later HTTP/1.1\nContent-Length: 1048577\n\n").read()
+                .status()).isEqualTo(413);
+        assertThat(node.records.calls).isEmpty();
+
+        node.connect().send(post("/records/signed/later", 1));
+
+        FakeRecords.OpenCall open = node.records.calls.take();
+        assertThat(open.call().caller().principal().getName()).isEqualTo("hook");
+        open.reply().complete(TestHttpNode.reply(200, ""));
+    }
+
+    @Test
+    void unfinishedBodiesThatClaimASignatureKeepOutNeitherUsersNorARealSender() throws Exception {
+        int bytes = BUDGET_BYTES / 12;
+        String request = post("/records/signed", bytes);
+        RawHttpClient oldest = node.connect().send(request.substring(0, request.length() - 1));
+        assertThat(node.connect().send(post("/records", bytes)).read().status()).isEqualTo(200);
+
+        assertThat(node.connect().send(request).read().status()).isEqualTo(200);
+
+        assertThat(oldest.read().status()).isEqualTo(503);
+    }
+
+    @Test
     void aBodyThatCannotBeReadIsRefusedInTheFormatOfRecords() throws Exception {
         for (String header : List.of("Content-Length: 9000000", "Content-Encoding: br"))
             assertThat(node.connect().send("POST /records HTTP/1.1\n" + header + "\n\n").read().body())

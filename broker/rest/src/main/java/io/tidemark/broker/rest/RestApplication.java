@@ -19,6 +19,7 @@ import io.tidemark.broker.rest.describe.DescribeRoutes;
 import io.tidemark.broker.rest.queue.QueueRoutes;
 import io.tidemark.broker.rest.read.ReadRoutes;
 import io.tidemark.broker.rest.schema.SchemaAccess;
+import io.tidemark.broker.rest.webhook.SignedWebhooks;
 import io.tidemark.broker.rest.write.WriteRoutes;
 import io.tidemark.broker.share.partition.AcknowledgeType;
 import io.tidemark.common.status.Delegation;
@@ -72,12 +73,12 @@ final class RestApplication {
         queues = new QueueRoutes(gateway, schemas, SystemRandomness.INSTANCE);
         routes = routes(new DescribeRoutes(gateway, node.clusterId().get()),
                 new WriteRoutes(gateway, schemas, node.clusterId().get(), heapBytes),
-                new ReadRoutes(gateway, schemas), queues);
+                new ReadRoutes(gateway, schemas), queues, RestKeys.webhooks(node.config()));
     }
 
     /** The OpenAPI file describes each of them. */
     static List<RestRoute> routes(DescribeRoutes describe, WriteRoutes write, ReadRoutes read,
-            QueueRoutes queues) {
+            QueueRoutes queues, SignedWebhooks webhooks) {
         return List.of(RestRoute.of("GET /openapi.json", _ -> DescribeRoutes.openApi()),
                 RestRoute.of("GET /brokers", describe::brokers),
                 RestRoute.of("GET /topics", describe::topics),
@@ -88,6 +89,9 @@ final class RestApplication {
                 RestRoute.of("GET /topics/{topic}/partitions/{partition}/records", read::records),
                 RestRoute.of("POST /topics/{topic}", write::v2),
                 RestRoute.of("POST /topics/{topic}/partitions/{partition}", write::v2),
+                RestRoute.of("POST /topics/{topic}/webhook", write::webhook),
+                RestRoute.of("POST /webhooks/{name}",
+                        call -> write.webhook(call, webhooks.named(call.variable("name")))),
                 RestRoute.of("GET /v3/clusters", describe::clusters),
                 RestRoute.of("POST /v3/clusters/{cluster}/topics/{topic}/records", write::v3),
                 RestRoute.of("POST /queues/{group}/receive", queues::receive),

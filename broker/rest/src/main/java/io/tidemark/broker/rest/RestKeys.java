@@ -1,10 +1,16 @@
 package io.tidemark.broker.rest;
 
+import io.tidemark.broker.rest.webhook.SignedWebhooks;
+import io.tidemark.broker.rest.webhook.WebhookSettings;
+import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ConfigKey;
+import io.tidemark.common.config.key.ConfigValues;
 import io.tidemark.common.config.key.FeatureKeys;
 import io.tidemark.common.config.key.KeyTable;
+import io.tidemark.common.config.key.Secret;
 import io.tidemark.common.config.key.ValueType;
 import java.util.List;
+import java.util.Optional;
 
 /** The keys of records over HTTP. */
 public final class RestKeys implements FeatureKeys {
@@ -20,6 +26,29 @@ public final class RestKeys implements FeatureKeys {
                     origins -> origins.stream().allMatch(each -> each.matches("https?://[\\w.:\\[\\]-]+")))
             .own().served()
             .doc("The origins whose pages may use records and queues from a browser, such as `https://example.com`.");
+
+    public static final ConfigKey<String> HTTP_WEBHOOKS = TABLE.text("http.webhooks", "").own().served()
+            .doc("The webhooks whose signature replaces a login, with semicolons between them, such as"
+                    + " `name=shop signature=stripe topic=payments user=stripe`.");
+
+    public static final ConfigKey<Optional<Secret>> HTTP_WEBHOOK_SECRETS = TABLE
+            .optional("http.webhook.secrets", ValueType.SECRET).own().served()
+            .doc("The secrets of `http.webhooks`, as `NAME=SECRET` with commas between them. A name may occur twice"
+                    + " while its secret is rotated.");
+
+    static SignedWebhooks webhooks(NodeConfig config) {
+        return WebhookSettings.parse(config.get(HTTP_WEBHOOKS), config.get(HTTP_WEBHOOK_SECRETS));
+    }
+
+    @Override
+    public Optional<String> problem(ConfigValues values) {
+        try {
+            WebhookSettings.parse(values.get(HTTP_WEBHOOKS), values.get(HTTP_WEBHOOK_SECRETS));
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.ofNullable(e.getMessage());
+        }
+    }
 
     @Override
     public List<KeyTable> tables() {

@@ -3,8 +3,11 @@ package io.tidemark.broker.rest;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.tidemark.broker.http.BodyParts;
+import io.tidemark.broker.http.BodySignature;
 import io.tidemark.broker.http.HttpApplication;
 import io.tidemark.broker.http.HttpEndpoint;
+import io.tidemark.broker.http.HttpRefusal;
 import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.http.LinkEnvironment;
 import io.tidemark.broker.http.RecordApplication;
@@ -14,12 +17,15 @@ import io.tidemark.broker.registry.validation.ValueSchemas;
 import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.call.RestMetrics;
+import io.tidemark.broker.rest.webhook.SignedWebhooks;
+import io.tidemark.broker.rest.write.V3Stream;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.config.key.ListenerKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metrics.MetricSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -31,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class RestService implements BrokerService {
     /** The first segments of all paths. The schema registry has none of them. */
     static final Set<String> ROOTS = Set.of("topics", "queues", "brokers", "consumers", "v3", "kafka",
-            "openapi.json");
+            "openapi.json", SignedWebhooks.ROOT);
 
     private static final Logger LOG = LoggerFactory.getLogger(RestService.class);
 
@@ -39,6 +45,7 @@ public final class RestService implements BrokerService {
     private final Function<String, RestApplication> factory;
     private final boolean isEnabled;
     private final List<String> origins;
+    private final SignedWebhooks webhooks;
     private final RestMetrics metrics = new RestMetrics();
     /** Set by the event loop of the HTTP listener. */
     private volatile @Nullable RestApplication application;
@@ -49,6 +56,7 @@ public final class RestService implements BrokerService {
         if (isEnabled && context.config().get(ListenerKeys.HTTP_LISTENER).isEmpty())
             LOG.warn("http.records.enable has no effect: set http.listener too, such as http://:8081");
         origins = context.config().get(RestKeys.HTTP_RECORDS_ALLOWED_ORIGINS);
+        webhooks = RestKeys.webhooks(context.config());
         factory = listener -> new RestApplication(node, listener, schemas, metrics,
                 context.replicas().shards().size(),
                 heapBytes);
@@ -64,6 +72,16 @@ public final class RestService implements BrokerService {
             @Override
             public boolean allowsOrigin(String origin) {
                 return isEnabled && origins.stream().anyMatch(origin::equalsIgnoreCase);
+            }
+
+            @Override
+            public Optional<BodySignature> signatureOf(RequestHead request) throws HttpRefusal {
+                return webhooks.signatureOf(request, context.clock().wallMs());
+            }
+
+            @Override
+            public Optional<BodyParts> partsOf(RequestHead request) {
+                return V3Stream.of(request);
             }
 
             @Override

@@ -28,6 +28,7 @@ import io.tidemark.broker.rest.describe.DescribeRoutes;
 import io.tidemark.broker.rest.queue.QueueRoutes;
 import io.tidemark.broker.rest.read.ReadRoutes;
 import io.tidemark.broker.rest.schema.SchemaAccess;
+import io.tidemark.broker.rest.webhook.SignedWebhooks;
 import io.tidemark.broker.rest.write.WriteRoutes;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.port.Clock;
@@ -134,7 +135,7 @@ final class SimulatedGateway {
                 registry.schemas);
         routes = RestApplication.routes(new DescribeRoutes(gateway, "cluster"),
                 new WriteRoutes(gateway, schemas, "cluster", HEAP_BYTES), new ReadRoutes(gateway, schemas),
-                new QueueRoutes(gateway, schemas, random));
+                new QueueRoutes(gateway, schemas, random), SignedWebhooks.NONE);
     }
 
     CompletableFuture<JsonAnswer> call(String target, String body) {

@@ -69,6 +69,11 @@ final class RecordsNode {
     private final Node node;
 
     RecordsNode(Path root) throws Exception {
+        this(root, "");
+    }
+
+    /** @param more further lines of its file */
+    RecordsNode(Path root, String more) throws Exception {
         try (ServerSocket one = new ServerSocket(0);
                 ServerSocket two = new ServerSocket(0);
                 ServerSocket three = new ServerSocket(0);
@@ -99,7 +104,7 @@ final class RecordsNode {
                 .formatted(ports.get(0), ports.get(1), ports.get(2), ports.get(3), root.resolve("data"));
         node = new Node(
                 new ConfigLoader(OsDisk.INSTANCE, root)
-                        .load(Files.writeString(root.resolve("server.properties"), settings)).config(),
+                        .load(Files.writeString(root.resolve("server.properties"), settings + more)).config(),
                 new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, SystemRandomness.INSTANCE, faults,
                         LogLevels.NONE, "1.0", new StopRequest()));
         node.start();
@@ -120,8 +125,12 @@ final class RecordsNode {
                 new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW));
     }
 
+    URI url(String path) {
+        return URI.create("http://127.0.0.1:" + ports.get(3) + path);
+    }
+
     HttpRequest.Builder request(String user, String path) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.get(3) + path)).header(
+        return HttpRequest.newBuilder(url(path)).header(
                 "Authorization",
                 "Basic " + Base64.getEncoder()
                         .encodeToString((user + ":" + user).getBytes(StandardCharsets.UTF_8)));

@@ -35,6 +35,7 @@ record CrossChecks(ConfigValues values, List<String> problems) {
     void run() {
         ORDERS.forEach(this::checkOrder);
         NodeKeys.features().forEach(feature -> feature.orders().forEach(this::checkOrder));
+        NodeKeys.features().forEach(feature -> feature.problem(values).ifPresent(problems::add));
         List<ConfigKey<?>> ofGroups = DynamicConfigKeys.GROUP.all();
         ofGroups.forEach(key -> key.limits().ifPresent(limits -> checkLimits(nodeKey(key), limits)));
         ofGroups.forEach(key -> key.below().ifPresent(high -> checkBelow(nodeKey(key), nodeKey(high))));

@@ -6,6 +6,7 @@ import io.tidemark.broker.fetch.TaggedFieldFuzzer;
 import io.tidemark.broker.http.RequestLineFuzzer;
 import io.tidemark.broker.rest.RouteFuzzer;
 import io.tidemark.broker.rest.queue.QueueBodyFuzzer;
+import io.tidemark.broker.rest.write.SenderFuzzer;
 import io.tidemark.broker.rest.write.WriteBodyFuzzer;
 import io.tidemark.broker.scheduler.ScheduleFuzzer;
 import io.tidemark.broker.search.BatchFuzzer;
@@ -41,6 +42,7 @@ public final class FuzzTargets {
             Map.entry("filters", FilterFuzzer::new),
             Map.entry("http-queues", QueueBodyFuzzer::new),
             Map.entry("http-reads", RouteFuzzer::new),
+            Map.entry("http-senders", SenderFuzzer::new),
             Map.entry("http-writes", WriteBodyFuzzer::new),
             Map.entry("kafka-metadata", KafkaMetadataFuzzer::new),
             Map.entry("patterns", PatternFuzzer::new),

@@ -1,5 +1,6 @@
 package io.tidemark.broker.rest.call;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import io.tidemark.common.text.TextEncoding;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the body of a request from front to back, without building a tree. Each method for a value reads the next one, and
@@ -46,6 +48,39 @@ public final class JsonBody {
             values.add(reader.apply(json.object()));
         } while (json.scanner.peek() != JsonScanner.END);
         return values;
+    }
+
+    /** Returns the value at a pointer in a body that is any JSON; null if it is absent or null. Of equal names, the last counts. */
+    public static @Nullable JsonSlice find(byte[] body, JsonPointer pointer) {
+        if (!TextEncoding.isUtf8(body))
+            throw RestError.malformed("The body is not valid UTF-8.");
+        JsonScanner scanner = new JsonBody(body).scanner;
+        JsonSlice found = find(scanner, pointer);
+        if (scanner.peek() != JsonScanner.END)
+            throw RestError.malformed("The body must be a single JSON value.");
+        return found == null || body[found.start()] == 'n' ? null : found;
+    }
+
+    private static @Nullable JsonSlice find(JsonScanner scanner, JsonPointer pointer) {
+        if (pointer.matches())
+            return scanner.value();
+        boolean isObject = scanner.skip('{');
+        if (!isObject && !scanner.skip('[')) {
+            scanner.value();
+            return null;
+        }
+        JsonSlice found = null;
+        for (int index = 0; scanner.hasElement(index == 0, isObject ? '}' : ']'); index++) {
+            boolean matches = isObject ? pointer.matchesProperty(Utils.utf8(scanner.string().utf8()))
+                    : pointer.matchesElement(index);
+            if (isObject)
+                scanner.require(':');
+            if (matches)
+                found = find(scanner, pointer.tail());
+            else
+                scanner.value();
+        }
+        return found;
     }
 
     /** Returns whether bytes in UTF-8 are exactly one JSON value. */

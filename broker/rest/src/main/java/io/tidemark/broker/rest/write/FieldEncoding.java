@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** How the data of a key or a value becomes its bytes. */
 sealed interface FieldEncoding {
-    /** The encodings without a schema, by their names in v3. */
+    /** The encodings without a schema, by their names in v3. Only webhooks have the last one, whose data is any bytes. */
     enum Schemaless implements FieldEncoding {
-        BINARY, JSON, STRING
+        BINARY, JSON, STRING, UNCHANGED
     }
 
     /** A schema, which must be of the type that the request names, if it names one. */
@@ -33,6 +33,7 @@ sealed interface FieldEncoding {
             case Schemaless.BINARY -> data.base64();
             case Schemaless.JSON -> data.raw();
             case Schemaless.STRING -> data.utf8();
+            case Schemaless.UNCHANGED -> data.raw();
             case BySchema named -> named.check(Objects.requireNonNull(schemas.get(named.query())))
                     .encode(StandardCharsets.UTF_8.decode(data.raw()).toString());
         };

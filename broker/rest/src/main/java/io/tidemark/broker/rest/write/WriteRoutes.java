@@ -4,6 +4,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.tidemark.broker.http.HttpLimits;
 import io.tidemark.broker.http.HttpReply;
+import io.tidemark.broker.http.RecordCall;
+import io.tidemark.broker.http.RequestHead;
 import io.tidemark.broker.rest.call.RestCall;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.call.RestMetrics;
@@ -12,6 +14,8 @@ import io.tidemark.broker.rest.client.TopicQuery;
 import io.tidemark.broker.rest.schema.SchemaAccess;
 import io.tidemark.broker.rest.schema.SchemaQuery;
 import io.tidemark.broker.rest.schema.UsableSchema;
+import io.tidemark.broker.rest.webhook.SignedWebhook;
+import io.tidemark.broker.rest.webhook.WebhookOptions;
 import io.tidemark.common.budget.MemoryBudget;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +68,31 @@ public final class WriteRoutes {
             throw new RestError(404, 404, "This is the cluster " + clusterId + ".");
         return holding(call, call::jsonBody, body -> write(call, new V3Body(call.topic()).read(body),
                 results -> results.toV3(clusterId, call.topic())));
+    }
+
+    /** Stores the body of a user's request as one record. */
+    public CompletableFuture<HttpReply> webhook(RestCall call) {
+        call.allowOnly(WebhookOptions.NAMES);
+        RequestHead head = call.http().head();
+        return webhook(call, new WebhookBody(WebhookOptions.of(head.query()), head.headers(), ""));
+    }
+
+    /**
+     * Stores the body of a signed request. Whoever has seen it can send it again with other headers, so the write gets
+     * none of them, not even an idempotency key. Those that the webhook copies get a prefix, which tells readers not to
+     * trust them, and keeps them from naming a schema or the target of a schedule.
+     */
+    public CompletableFuture<HttpReply> webhook(RestCall call, SignedWebhook webhook) {
+        RecordCall sent = call.http();
+        RequestHead bare = new RequestHead(sent.head().method(), sent.head().path(), Map.of(), Map.of());
+        return webhook(
+                new RestCall(call.user(), new RecordCall(sent.caller(), bare, sent.body(), sent.interrupted()),
+                        Map.of("topic", webhook.topic()), call.registry()),
+                new WebhookBody(webhook.options(), sent.head().headers(), "unsigned."));
+    }
+
+    private CompletableFuture<HttpReply> webhook(RestCall call, WebhookBody reader) {
+        return holding(call, call::body, body -> write(call, List.of(reader.read(body)), WriteResults::toV2));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.tidemark.common.config.key;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The keys that a feature module defines. {@link NodeKeys} loads the implementations that {@code broker/server} lists in
@@ -16,6 +17,11 @@ public interface FeatureKeys {
     /** The keys that restrict access: a misspelling of one stops the start. */
     default List<ConfigKey<?>> restrictions() {
         return List.of();
+    }
+
+    /** Returns a sentence on what is wrong with values that are each valid alone. It stops the start. */
+    default Optional<String> problem(ConfigValues values) {
+        return Optional.empty();
     }
 
     /** The constraints between the keys of a node. */

@@ -221,7 +221,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     /** Serves a request part by part once its body has taken too long, or has become too large, to be served whole. */
     private void streamIfLong(AdmittedRequest.OfParts request, int moreBytes) {
-        if (receivedBytes + moreBytes > HttpLimits.MAX_BODY_BYTES)
+        if (receivedBytes + moreBytes > HttpLimits.WHOLE_BODY_BYTES)
             stream(request);
         else if (receivedBytes == 0 && moreBytes > 0)
             restartTimer(HttpLimits.WHOLE_BODY_MS);

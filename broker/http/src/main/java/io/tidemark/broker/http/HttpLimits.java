@@ -16,8 +16,9 @@ public record HttpLimits(int maxConnections, long maxBufferedBytes, long timeout
     static final int MAX_BODY_BYTES = 4 << 20;
     /** Anyone can make a node hold and hash this much. It is the default size of a record. */
     static final int MAX_SIGNED_BODY_BYTES = 1 << 20;
-    /** A chunked body that ends within this time after its first bytes is served whole, and gets one status. */
+    /** A body that could be served in parts is served whole, with one status, if it ends within this time and size. */
     static final int WHOLE_BODY_MS = 250;
+    static final int WHOLE_BODY_BYTES = 128 << 10;
     /** The most that is read or written at once. A body that takes no more heap is never refused for lack of it. */
     static final int CHUNK_BYTES = 16 << 10;
     /** How long the rest of a refused request is discarded. Closing at once would reset the connection, reply and all. */

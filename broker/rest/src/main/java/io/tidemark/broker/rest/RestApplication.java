@@ -93,6 +93,7 @@ final class RestApplication {
                 RestRoute.of("POST /webhooks/{name}",
                         call -> write.webhook(call, webhooks.named(call.variable("name")))),
                 RestRoute.of("GET /v3/clusters", describe::clusters),
+                RestRoute.of("GET /v3/clusters/{cluster}", describe::cluster),
                 RestRoute.of("POST /v3/clusters/{cluster}/topics/{topic}/records", write::v3),
                 RestRoute.of("POST /queues/{group}/receive", queues::receive),
                 RestRoute.of("POST /queues/{group}/accept",

@@ -190,6 +190,7 @@ class OrdinarySendersTest {
     void aStreamOfV3StoresAndAnswersEachRecordWhileItIsOpen() throws Exception {
         node.createTopic("meters", 1, Map.of());
         String cluster = node.get(ROOT, "/v3/clusters").ok().at("/data/0/metadata/self").asText();
+        assertThat(node.get(ROOT, cluster).ok().path("kind").asText()).isEqualTo("KafkaCluster");
         String valid = "{\"value\":{\"type\":\"JSON\",\"data\":1}}";
         try (Socket socket = new Socket("127.0.0.1", node.url("/").getPort())) {
             BufferedReader reply = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));

@@ -30,6 +30,12 @@ public record RestCall(Delegation user, RecordCall http, Map<String, String> var
         return variable("topic");
     }
 
+    /** Refuses a path of v3 that names another cluster. */
+    public void requireCluster(String clusterId) {
+        if (!variable("cluster").equals(clusterId))
+            throw new RestError(404, 404, "This is the cluster " + clusterId + ".");
+    }
+
     public int partition() {
         return (int) number("The partition", variable("partition"), 0, Integer.MAX_VALUE);
     }

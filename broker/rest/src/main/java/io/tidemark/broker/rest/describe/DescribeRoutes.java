@@ -51,14 +51,23 @@ public record DescribeRoutes(Gateway gateway, String clusterId) {
             json.writeStringField("kind", "KafkaClusterList");
             writeMetadata(json, "/v3/clusters", "next", null);
             json.writeArrayFieldStart("data");
-            json.writeStartObject();
-            json.writeStringField("kind", "KafkaCluster");
-            writeMetadata(json, "/v3/clusters/" + clusterId, "resource_name", "crn:///kafka=" + clusterId);
-            json.writeStringField("cluster_id", clusterId);
-            json.writeEndObject();
+            writeCluster(json);
             json.writeEndArray();
             json.writeEndObject();
         }));
+    }
+
+    public CompletableFuture<HttpReply> cluster(RestCall call) {
+        call.requireCluster(clusterId);
+        return completedFuture(JsonReplies.ok(this::writeCluster));
+    }
+
+    private void writeCluster(JsonGenerator json) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("kind", "KafkaCluster");
+        writeMetadata(json, "/v3/clusters/" + clusterId, "resource_name", "crn:///kafka=" + clusterId);
+        json.writeStringField("cluster_id", clusterId);
+        json.writeEndObject();
     }
 
     /** Writes the object that clients generated from Confluent's description of v3 require. */

@@ -35,7 +35,7 @@ public final class WriteRoutes {
     private static final int HEAP_SHARE = 8;
     /** More than a chunk of Fluent Bit can have, which it sends as one request of v2 and cannot split. */
     private static final int MAX_V2_RECORDS = 120_000;
-    /** A small heap lowers that limit, so that one request cannot take more than a fifth of it. */
+    /** A small heap lowers that limit, so that the objects of one request take at most a fifth of it. */
     private static final int HEAP_BYTES_PER_V2_RECORD = 5 * HEAP_BYTES_PER_OBJECT;
 
     private final Gateway gateway;
@@ -64,8 +64,7 @@ public final class WriteRoutes {
     }
 
     public CompletableFuture<HttpReply> v3(RestCall call) {
-        if (!call.variable("cluster").equals(clusterId))
-            throw new RestError(404, 404, "This is the cluster " + clusterId + ".");
+        call.requireCluster(clusterId);
         return holding(call, call::jsonBody, body -> write(call, new V3Body(call.topic()).read(body),
                 results -> results.toV3(clusterId, call.topic())));
     }

@@ -70,7 +70,7 @@ class V3StreamTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"x", "[", "{\"a\" 1}", "{\"value\":\"cut\n", "{\"value\":"})
+    @ValueSource(strings = {"x", "[", "{\"a\" 1}", "{\"value\":\"cut\n", "{\"value\":{\"data\":"})
     void malformedJsonEndsTheStreamAfterTheRecordsBeforeIt(String malformed) {
         for (int step : List.of(1, 1_000))
             assertThat(serve(record("1") + malformed + record("2"), step)).satisfiesExactly(

@@ -55,7 +55,7 @@ final class RestApplication {
     /** @param listener the name of the listener by whose rules HTTP clients log in */
     RestApplication(LinkEnvironment node, String listener, ValueSchemas registry, RestMetrics metrics,
             int shards,
-            long heapBytes) {
+            long heapBytes, SignedWebhooks webhooks) {
         this.node = node;
         this.listener = listener;
         loops = ShardGroup.start("rest", 1, node.faults());
@@ -73,7 +73,7 @@ final class RestApplication {
         queues = new QueueRoutes(gateway, schemas, SystemRandomness.INSTANCE);
         routes = routes(new DescribeRoutes(gateway, node.clusterId().get()),
                 new WriteRoutes(gateway, schemas, node.clusterId().get(), heapBytes),
-                new ReadRoutes(gateway, schemas), queues, RestKeys.webhooks(node.config()));
+                new ReadRoutes(gateway, schemas), queues, webhooks);
     }
 
     /** The OpenAPI file describes each of them. */

@@ -1,8 +1,6 @@
 package io.tidemark.broker.rest;
 
-import io.tidemark.broker.rest.webhook.SignedWebhooks;
 import io.tidemark.broker.rest.webhook.WebhookSettings;
-import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.ConfigValues;
 import io.tidemark.common.config.key.FeatureKeys;
@@ -35,10 +33,6 @@ public final class RestKeys implements FeatureKeys {
             .optional("http.webhook.secrets", ValueType.SECRET).own().served()
             .doc("The secrets of `http.webhooks`, as `NAME=SECRET` with commas between them. A name may occur twice"
                     + " while its secret is rotated.");
-
-    static SignedWebhooks webhooks(NodeConfig config) {
-        return WebhookSettings.parse(config.get(HTTP_WEBHOOKS), config.get(HTTP_WEBHOOK_SECRETS));
-    }
 
     @Override
     public Optional<String> problem(ConfigValues values) {

@@ -18,6 +18,7 @@ import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.call.RestMetrics;
 import io.tidemark.broker.rest.webhook.SignedWebhooks;
+import io.tidemark.broker.rest.webhook.WebhookSettings;
 import io.tidemark.broker.rest.write.V3Stream;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
@@ -56,10 +57,11 @@ public final class RestService implements BrokerService {
         if (isEnabled && context.config().get(ListenerKeys.HTTP_LISTENER).isEmpty())
             LOG.warn("http.records.enable has no effect: set http.listener too, such as http://:8081");
         origins = context.config().get(RestKeys.HTTP_RECORDS_ALLOWED_ORIGINS);
-        webhooks = RestKeys.webhooks(context.config());
+        webhooks = WebhookSettings.parse(context.config().get(RestKeys.HTTP_WEBHOOKS),
+                context.config().get(RestKeys.HTTP_WEBHOOK_SECRETS));
         factory = listener -> new RestApplication(node, listener, schemas, metrics,
                 context.replicas().shards().size(),
-                heapBytes);
+                heapBytes, webhooks);
     }
 
     public RecordApplication records(HttpEndpoint endpoint) {

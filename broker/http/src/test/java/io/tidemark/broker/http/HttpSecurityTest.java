@@ -92,6 +92,20 @@ class HttpSecurityTest {
     }
 
     @Test
+    void aChangedPasswordFailsAtTheNextPartOfAStream() throws Exception {
+        TestHttpNode node = start("SASL_PLAINTEXT", PASSWORDS);
+        node.setUser(ScramMechanism.SCRAM_SHA_256, "ann", "first");
+        RawHttpClient client = node.connect().send(
+                "POST /records/parts HTTP/1.1\n" + basic("ann:first") + "\nTransfer-Encoding: chunked\n\n2\na;\n");
+        assertThat(client.readHead()).contains(" 200 ");
+
+        node.setUser(ScramMechanism.SCRAM_SHA_256, "ann", "next");
+
+        assertThat(client.send("2\nb;\n0\n\n").readRest()).contains("a;", "credentials are not valid")
+                .doesNotContain("b;");
+    }
+
+    @Test
     void eachRequestHasTheRightsOfItsOwnLoginUntilThatIsRevoked() throws Exception {
         TestHttpNode node = start("SASL_SSL", PASSWORDS + HTTPS + """
                 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer

@@ -41,7 +41,7 @@ final class ModuleDependencies {
             Map.entry("metadata", Set.of("port", "id")), //
             Map.entry("access", Set.of("port", "id", "metadata", "config", "plugin")), //
             Map.entry("quota", Set.of("metadata")), //
-            Map.entry("tls", Set.of("port", "system", "config", "metrics")), //
+            Map.entry("tls", Set.of("port", "system", "text", "config", "metrics")), //
             Map.entry("sasl", Set.of("port", "system", "digest", "config", "metadata", "access", "plugin")), //
             Map.entry("admin",
                     Set.of("port", "system", "text", "config", "metadata", "access", "quota", "sasl",

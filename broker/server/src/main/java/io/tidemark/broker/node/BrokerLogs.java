@@ -80,7 +80,8 @@ final class BrokerLogs {
             throws NodeStartException {
         int maxOpen = maxOpenSegments(ProcessFiles.maxOpenFiles(),
                 budgets.of(StateKind.PARTITIONS).limitBytes(), shards.size());
-        ProducerBudget producers = new ProducerBudget(budgets.of(StateKind.PRODUCERS));
+        ProducerBudget producers = new ProducerBudget(budgets.of(StateKind.PRODUCERS),
+                config.get(LogKeys.HTTP_IDEMPOTENCY_KEY_EXPIRATION_MS));
         LogConfig untilAssigned = LogConfig.DEFAULT
                 .withProducerIdExpirationMs(
                         StoredRecoverySetting.producerExpirationMs(config, environment.disk()));

@@ -7,6 +7,7 @@ import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.checkpoint.OffsetFileName;
 import io.tidemark.replication.log.segment.OffsetIndex;
 import io.tidemark.replication.log.segment.SegmentFiles;
+import io.tidemark.replication.producer.DerivedProducerIds;
 import io.tidemark.replication.record.BatchScanner;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,7 +25,7 @@ import org.apache.kafka.common.TopicIdPartition;
  *
  * @param lastEpoch the leader epoch of the last record; -1 if there is none
  * @param highestEpoch the highest leader epoch that the log has seen, with or without records
- * @param highestProducerId the highest one among the last batches; -1 if there is none
+ * @param highestProducerId the highest one among the last batches that is not derived; -1 if there is none
  * @param isKept whether the broker has seen the deletion of its topic; the name may be truncated then
  */
 public record StoredLog(TopicIdPartition id, int lastEpoch, long endOffset, int highestEpoch,
@@ -77,7 +78,8 @@ public record StoredLog(TopicIdPartition id, int lastEpoch, long endOffset, int 
                 for (; scanner.peek() == BatchScanner.Found.BATCH; scanner.advance()) {
                     lastEpoch = scanner.batch().leaderEpoch();
                     endOffset = Math.max(endOffset, scanner.batch().nextOffset());
-                    producerId = Math.max(producerId, scanner.batch().producerId());
+                    if (!DerivedProducerIds.isDerived(scanner.batch().producerId()))
+                        producerId = Math.max(producerId, scanner.batch().producerId());
                 }
                 if (scanner.position() > 0)
                     break;

@@ -7,6 +7,7 @@ import io.tidemark.replication.log.segment.Segment;
 import io.tidemark.replication.log.segment.SegmentFiles;
 import io.tidemark.replication.log.segment.SegmentList;
 import io.tidemark.replication.producer.CompletedTransaction;
+import io.tidemark.replication.producer.DerivedProducerIds;
 import io.tidemark.replication.producer.ProducerBudget;
 import io.tidemark.replication.producer.ProducerSnapshot;
 import io.tidemark.replication.producer.ProducerSnapshots;
@@ -31,6 +32,9 @@ final class LogProducers {
     /** An expiry reads all states, so a follower's next one waits until they have grown by this part. */
     private static final int EXPIRY_GROWTH_DIVISOR = 8;
 
+    /** The least pause between two expiries in a partition that has no room for another key. */
+    private static final int KEY_EXPIRY_PAUSE_MS = 5_000;
+
     private final ProducerStates states = new ProducerStates();
     private final SegmentFiles files;
     private final SegmentList segments;
@@ -38,10 +42,13 @@ final class LogProducers {
     private final AbortedTransactions aborted;
     private final UnsyncedChanges unsynced;
 
-    /** Both are null until the log belongs to an owner with a budget. */
+    /** These are null until the log belongs to an owner with a budget. */
     private @Nullable ProducerBudget budget;
     private @Nullable MemoryAccount memory;
+    private @Nullable MemoryAccount keyMemory;
     private int countAfterExpiry;
+    private int keysAfterExpiry;
+    private long nextKeyExpiryMs = Long.MIN_VALUE;
 
     LogProducers(SegmentFiles files, SegmentList segments, OffsetBounds offsets, AbortedTransactions aborted,
             UnsyncedChanges unsynced) {
@@ -100,6 +107,10 @@ final class LogProducers {
     void replicated(RecordBatch batch, long nowMs, int expirationMs) throws IOException {
         if (!batch.hasProducerId())
             return;
+        if (DerivedProducerIds.isKey(batch.producerId())) {
+            replicatedKey(batch, nowMs);
+            return;
+        }
         if (budget == null || !budget.isFarExceeded()) {
             appended(batch, nowMs);
             return;
@@ -107,6 +118,15 @@ final class LogProducers {
         appended(batch, Math.min(nowMs, batch.maxOrBaseTimestamp()));
         if (states.producerIdCount() - countAfterExpiry > countAfterExpiry / EXPIRY_GROWTH_DIVISOR)
             expire(expirationMs);
+    }
+
+    /** The keys of an old log expire by their timestamps, since they would take the room of new ones after an election. */
+    private void replicatedKey(RecordBatch batch, long nowMs) throws IOException {
+        appended(batch, DerivedProducerIds.hasSendersTime(batch.producerId()) ? nowMs
+                : Math.min(nowMs, batch.maxOrBaseTimestamp()));
+        if (budget != null && budget.hasManyKeys()
+                && states.keyCount() - keysAfterExpiry > keysAfterExpiry / EXPIRY_GROWTH_DIVISOR)
+            expireKeys();
     }
 
     /** Applies the next batch of the log, and indexes the transaction that it aborts. */
@@ -133,8 +153,17 @@ final class LogProducers {
 
     /** Removes the producers that have written nothing for a time; returns their number. */
     int expire(int afterMs) {
-        int expired = states.expire(files.environment().clock().agreedMs(), afterMs);
+        int expired = expireKeys() + states.expire(files.environment().clock().agreedMs(), afterMs);
         countAfterExpiry = states.producerIdCount();
+        reportSize();
+        return expired;
+    }
+
+    private int expireKeys() {
+        if (budget == null)
+            return 0;
+        int expired = states.expireKeys(files.environment().clock().agreedMs(), budget.keyExpirationMs());
+        keysAfterExpiry = states.keyCount();
         reportSize();
         return expired;
     }
@@ -157,7 +186,9 @@ final class LogProducers {
             return;
         budget = nodeBudget;
         memory = nodeBudget.newAccount();
+        keyMemory = nodeBudget.newKeyAccount();
         nodeBudget.onAdded(states.highestProducerId());
+        expireKeys();
         reportSize();
         if (nodeBudget.isFarExceeded())
             expire(expirationMs);
@@ -165,19 +196,36 @@ final class LogProducers {
 
     /** Returns whether a client's producer has a state here, or may get one. */
     boolean hasRoomFor(long producerId) {
-        return budget == null || states.contains(producerId) || budget.admits(producerId);
+        return budget == null || states.contains(producerId)
+                || ((!DerivedProducerIds.isKey(producerId) || hasRoomForKey()) && budget.admits(producerId));
     }
 
-    /** Touches the node's counter only if the size has changed. */
+    /** An expiry reads all states, so a partition that stays full does not run one for each refusal. */
+    private boolean hasRoomForKey() {
+        long nowMs = files.environment().clock().monotonicMs();
+        if (states.keyCount() >= ProducerStates.MAX_KEYS && nowMs >= nextKeyExpiryMs) {
+            nextKeyExpiryMs = nowMs + KEY_EXPIRY_PAUSE_MS;
+            expireKeys();
+        }
+        return states.keyCount() < ProducerStates.MAX_KEYS;
+    }
+
+    /** Touches the node's counters only if the size has changed. Keys and producers share a table, and its size. */
     private void reportSize() {
-        if (memory != null)
-            memory.set(states.sizeInBytes());
+        if (memory == null || keyMemory == null)
+            return;
+        long bytes = states.sizeInBytes();
+        long ofKeys = states.keyCount() == 0 ? 0 : bytes * states.keyCount() / states.producerIdCount();
+        memory.set(bytes - ofKeys);
+        keyMemory.set(ofKeys);
     }
 
     /** Returns the memory to the budget, when the log is dropped. */
     void release() {
         if (memory != null)
             memory.close();
+        if (keyMemory != null)
+            keyMemory.close();
     }
 
     // ---- restoring

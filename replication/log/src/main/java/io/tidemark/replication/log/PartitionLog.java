@@ -192,6 +192,11 @@ public final class PartitionLog {
         return parts.producers().states().producerIdCount();
     }
 
+    /** The number of those that are idempotency keys. */
+    public int keyCount() {
+        return parts.producers().states().keyCount();
+    }
+
     /** Returns the states of all producers as they are now, for another thread. */
     public ProducerTable copyOfProducers() {
         return parts.producers().states().copy();

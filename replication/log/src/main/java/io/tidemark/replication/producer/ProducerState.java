@@ -315,13 +315,18 @@ public final class ProducerState {
         write(LAST_USED, timeMs);
     }
 
+    /** A sender's timestamp may be years old, and its key would then expire at once after a restart. */
+    private void setLastUsedByTimestamp(long timestampMs) {
+        setLastUsedMs(DerivedProducerIds.hasSendersTime(producerId) ? RecordBatch.NO_TIMESTAMP : timestampMs);
+    }
+
     void addBatch(short epoch, int lastSequence, long lastOffset, int offsetDelta, long timestampMs) {
         setEpoch(epoch);
         if (hasBatch()) {
             boolean follows = RecordBatch.sequenceAfter(lastSequence(), 1 + offsetDelta) == lastSequence;
             moveNewestToHistory((int) Math.min(MOST_PASSED, (follows ? passed() : 0) + 1L + offsetDelta));
         }
-        setLastUsedMs(timestampMs);
+        setLastUsedByTimestamp(timestampMs);
         producer[producerAt + NEWEST_BATCH + LAST_OFFSET] = lastOffset;
         producer[producerAt + NEWEST_BATCH + TIMESTAMP] = timestampMs;
         producer[producerAt + NEWEST_BATCH + SEQUENCES] = pack(lastSequence, offsetDelta);
@@ -356,7 +361,7 @@ public final class ProducerState {
 
     /** Sets the fields of a snapshot entry that do not belong to a batch. */
     void set(int coordinatorEpoch, long lastTimestampMs, long transactionFirstOffset) {
-        setLastUsedMs(lastTimestampMs);
+        setLastUsedByTimestamp(lastTimestampMs);
         if (coordinatorEpoch == coordinatorEpoch() && lastTimestampMs == lastTimestampMs()
                 && transactionFirstOffset == transactionFirstOffset())
             return; // So a producer without transactions gets no row for them.

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Limit.</b> Kafka retains any number of producer ids, and clients can make them up. Here, if there are too many,
  * the oldest eighth (by their last batch) of those without an open transaction is removed, which has the effect of an
- * expiration: any sequence number may follow. That depends on the log alone. Owned by the partition's shard; takes 24
- * bytes while there is no producer.
+ * expiration: any sequence number may follow. That depends on the log alone. {@linkplain DerivedProducerIds Idempotency
+ * keys} have a limit of their own, so neither kind displaces the other. Owned by the partition's shard; takes 24 bytes
+ * while there is no producer.
  */
 public final class ProducerStates {
     /** The default for the maximal number of producer ids of a partition; with one batch each they take 7 MiB. */
@@ -34,6 +35,15 @@ public final class ProducerStates {
 
     /** The greatest value for this limit: what a snapshot file has room for. */
     public static final int LARGEST_MAX_PRODUCER_IDS = 200_000;
+
+    /** A leader admits no further idempotency key to a partition that has so many. */
+    public static final int MAX_KEYS = 80_000;
+
+    /**
+     * A follower or a recovery also has keys that the leader has expired. Without the oldest eighth of this number, it
+     * still has all that the leader has admitted. With five batches each, they fit into a snapshot beside the producers.
+     */
+    private static final int MAX_REPLAYED_KEYS = 100_000;
 
     /** From this transaction version on, each transaction ends with a new producer epoch (KIP-890). */
     private static final int BUMPING_TRANSACTION_VERSION = 2;
@@ -252,14 +262,27 @@ public final class ProducerStates {
      * @return the number of removed producers
      */
     public int expire(long nowMs, long expirationMs) {
+        return expire(false, nowMs, expirationMs);
+    }
+
+    /** As {@link #expire}, for the idempotency keys, which that leaves. */
+    public int expireKeys(long nowMs, long expirationMs) {
+        return keyCount() == 0 ? 0 : expire(true, nowMs, expirationMs);
+    }
+
+    private int expire(boolean ofKeys, long nowMs, long expirationMs) {
         if (states == null)
             return 0;
-        Predicate<ProducerState> isExpired = state -> !state.hasOpenTransaction()
+        Predicate<ProducerState> isExpired = state -> isRemovable(state, ofKeys)
                 && isUnused(state, nowMs, expirationMs);
         int expired = states.sum(state -> isExpired.test(state) ? 1 : 0);
         if (expired > 0)
             states = expired == states.size() ? null : states.without(isExpired);
         return expired;
+    }
+
+    private static boolean isRemovable(ProducerState state, boolean ofKeys) {
+        return DerivedProducerIds.isKey(state.producerId()) == ofKeys && !state.hasOpenTransaction();
     }
 
     /** If the time of a producer's last write is unknown, it counts from now on. */
@@ -291,6 +314,12 @@ public final class ProducerStates {
         return table == null ? 0 : table.size();
     }
 
+    /** Returns how many of the producer ids are idempotency keys. */
+    public int keyCount() {
+        ProducerTable table = states;
+        return table == null ? 0 : table.keyCount();
+    }
+
     int openTransactionCount() {
         return transactions == null ? 0 : transactions.openCount();
     }
@@ -301,7 +330,7 @@ public final class ProducerStates {
                 + (transactions == null ? 0 : transactions.sizeInBytes());
     }
 
-    /** Returns the highest producer id; -1 if there is none. Reads all states. */
+    /** Returns the highest producer id that is not derived; -1 if there is none. Reads all states. */
     public long highestProducerId() {
         return states == null ? RecordBatch.NO_PRODUCER_ID : states.highestProducerId();
     }
@@ -355,24 +384,26 @@ public final class ProducerStates {
     }
 
     private ProducerState add(long producerId, int era) {
+        boolean isKey = DerivedProducerIds.isKey(producerId);
+        int limit = isKey ? MAX_REPLAYED_KEYS : maxProducerIds;
         if (states == null)
             states = new ProducerTable(era);
-        else if (states.size() >= maxProducerIds)
-            states = withoutOldest(states);
+        else if ((isKey ? states.keyCount() : states.size() - states.keyCount()) >= limit)
+            states = withoutOldest(states, isKey, limit / 8);
         return states.add(producerId);
     }
 
-    private ProducerTable withoutOldest(ProducerTable all) {
+    private static ProducerTable withoutOldest(ProducerTable all, boolean ofKeys, int count) {
         LongArrayList lastOffsets = new LongArrayList(all.size());
         all.scan(state -> {
-            if (!state.hasOpenTransaction())
+            if (isRemovable(state, ofKeys))
                 lastOffsets.add(state.lastOffset());
         });
         if (lastOffsets.isEmpty())
             return all;
         Arrays.sort(lastOffsets.buffer, 0, lastOffsets.size());
-        long last = lastOffsets.get(Math.min(maxProducerIds / 8, lastOffsets.size() - 1));
-        return all.without(state -> !state.hasOpenTransaction() && state.lastOffset() <= last);
+        long last = lastOffsets.get(Math.min(count, lastOffsets.size() - 1));
+        return all.without(state -> isRemovable(state, ofKeys) && state.lastOffset() <= last);
     }
 
     private UnstableTransactions transactions() {

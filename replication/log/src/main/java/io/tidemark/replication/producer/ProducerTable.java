@@ -27,6 +27,9 @@ public final class ProducerTable {
     /** Row numbers plus one, with linear probing; at most half full. Built by the first lookup. */
     private int[] slots = NO_INDEX;
 
+    /** How many of the rows are idempotency keys. */
+    private int keyCount;
+
     ProducerTable(int era) {
         this(new ProducerRows(), era);
     }
@@ -44,6 +47,10 @@ public final class ProducerTable {
 
     int size() {
         return rows.producers().count();
+    }
+
+    int keyCount() {
+        return keyCount;
     }
 
     long sizeInBytes() {
@@ -65,6 +72,8 @@ public final class ProducerTable {
     /** Adds a producer that {@link #seek} has not found, and returns its state as that does. */
     ProducerState add(long producerId) {
         int row = cursor.moveToNew(producerId);
+        if (DerivedProducerIds.isKey(producerId))
+            keyCount++;
         if (2 * size() > slots.length)
             buildIndex();
         else
@@ -102,8 +111,10 @@ public final class ProducerTable {
 
     long highestProducerId() {
         long highest = -1;
-        for (int row = 0; row < size(); row++)
-            highest = Math.max(highest, rows.producerId(row));
+        for (int row = 0; row < size(); row++) {
+            if (!DerivedProducerIds.isDerived(rows.producerId(row)))
+                highest = Math.max(highest, rows.producerId(row));
+        }
         return highest;
     }
 
@@ -130,12 +141,15 @@ public final class ProducerTable {
             if (!isRemoved.test(state))
                 state.copyTo(rest.rows);
         });
+        rest.keyCount = rest.sum(state -> DerivedProducerIds.isKey(state.producerId()) ? 1 : 0);
         rest.buildIndex();
         return rest;
     }
 
     /** Returns a copy that another thread may use. It shares the memory of all rows that do not change. */
     ProducerTable copy() {
-        return new ProducerTable(rows.copy(), era);
+        ProducerTable copy = new ProducerTable(rows.copy(), era);
+        copy.keyCount = keyCount;
+        return copy;
     }
 }

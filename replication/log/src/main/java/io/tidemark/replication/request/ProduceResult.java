@@ -1,5 +1,6 @@
 package io.tidemark.replication.request;
 
+import io.tidemark.replication.producer.ProducerStates;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,12 @@ public record ProduceResult(Errors error, @Nullable String message, long baseOff
     public static final ProduceResult READ_ONLY = failed(Errors.POLICY_VIOLATION,
             "The topic is read-only while it is mirrored from another cluster. Write to that cluster, or run"
                     + " 'tidemark mirror promote'. If it comes from a backup, let its restore finish.");
+
+    /** The result of a request with a new idempotency key, if the partition or its leader has as many as it may. */
+    public static final ProduceResult NO_ROOM_FOR_KEY = failed(Errors.POLICY_VIOLATION,
+            "There is no room for another idempotency key until older ones expire. A partition keeps "
+                    + ProducerStates.MAX_KEYS + ", and a broker what fits into a quarter of"
+                    + " memory.budget.producers.bytes. Try again later, or send more records in each request.");
 
     static ProduceResult failed(Errors error, @Nullable String message) {
         return new ProduceResult(error, message, -1, -1, -1, -1);

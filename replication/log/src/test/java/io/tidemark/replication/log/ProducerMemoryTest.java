@@ -6,7 +6,9 @@ import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.replication.log.LogRecovery.CheckpointedOffsets;
 import io.tidemark.replication.log.segment.LogEnvironment;
 import io.tidemark.replication.log.segment.SegmentFiles;
+import io.tidemark.replication.producer.DerivedProducerIds;
 import io.tidemark.replication.producer.ProducerBudget;
+import io.tidemark.replication.producer.ProducerStates;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome.Appended;
 import io.tidemark.replication.record.AppendOutcome.Duplicate;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Tests how logs count their producer states in the node's budget. */
 class ProducerMemoryTest {
     private static final int LIMIT_BYTES = 100_000;
+    private static final int KEY_EXPIRATION_MS = 600_000;
     private static final int EXPIRATION_MS = LogConfig.DEFAULT.producerIdExpirationMs();
 
     private final SimulatedClock clock = new SimulatedClock();
@@ -112,6 +115,101 @@ class ProducerMemoryTest {
                 admitted / 2);
         assertThat(first.hasRoomForProducer(admitted - 1)).isTrue();
         assertThat(memory.refusals()).isEqualTo(3);
+    }
+
+    private static long key(int number, boolean hasSendersTime) {
+        return DerivedProducerIds.ofKey((long) number << 8, hasSendersTime);
+    }
+
+    /** Appends keys until one is refused, and returns their number. */
+    private int fillWithKeys(PartitionLog log) {
+        int keys = 0;
+        while (log.hasRoomForProducer(key(keys, false)))
+            append(log, key(keys++, false), 1);
+        return keys;
+    }
+
+    @Test
+    void keysTakeAQuarterOfTheBudgetAndNothingFromProducers() throws IOException {
+        PartitionLog log = open("t-0");
+        assertThat(fillWithKeys(log)).isBetween(LIMIT_BYTES / 4 / 80, LIMIT_BYTES / 4 / 50);
+        assertThat(log.hasRoomForProducer(key(0, false))).as("a repeat").isTrue();
+        assertThat(memory.usedBytes()).isZero();
+
+        PartitionLog other = open("t-1");
+        int admitted = 0;
+        while (other.hasRoomForProducer(admitted))
+            append(other, admitted++, 1);
+        assertThat(memory.usedBytes()).isBetween(LIMIT_BYTES - 64L, LIMIT_BYTES * 9L / 8);
+        assertThat(other.hasRoomForProducer(DerivedProducerIds.ofGateway(1))).isTrue();
+
+        clock.advanceMs(KEY_EXPIRATION_MS);
+        log.expireProducers();
+        other.expireProducers();
+        assertThat(log.producerCount()).isZero();
+        assertThat(other.producerCount()).isEqualTo(admitted);
+        assertThat(fillWithKeys(log)).as("keys while producers need the budget").isZero();
+    }
+
+    @Test
+    void aFullPartitionRefusesKeysUntilOthersExpireAndForgetsNothingEarly() throws IOException {
+        budget = new ProducerBudget(MemoryBudget.unlimited());
+        PartitionLog log = open("t-0");
+        append(log, 0, 60_000);
+        assertThat(fillWithKeys(log)).isEqualTo(ProducerStates.MAX_KEYS);
+        assertThat(log.producerCount()).isEqualTo(60_000 + ProducerStates.MAX_KEYS);
+
+        clock.advanceMs(KEY_EXPIRATION_MS);
+        assertThat(log.hasRoomForProducer(key(-1, false))).isTrue();
+        assertThat(log.producerCount()).isEqualTo(60_000);
+    }
+
+    @Test
+    void aFollowerWithTooManyKeysKeepsTheNewestAndAllProducers() throws IOException {
+        budget = new ProducerBudget(MemoryBudget.unlimited());
+        PartitionLog log = open("t-0");
+        append(log, 7, 1);
+        int keys = 140_000;
+        for (int i = 1; i <= keys; i++)
+            log.appendAsFollower(batch(key(i, false), 0).putLong(0, i));
+
+        assertThat(log.hasProducer(7)).isTrue();
+        assertThat(log.keyCount()).isBetween(ProducerStates.MAX_KEYS, 100_000);
+        assertThat(log.hasProducer(key(keys - ProducerStates.MAX_KEYS, false))).isTrue();
+    }
+
+    @Test
+    void aRecoveryDropsExpiredKeysButKeepsOneWhoseSenderHasSetAnOldTime() throws IOException {
+        PartitionLog before = open("t-0");
+        append(before, key(1, false), 1);
+        clock.advanceMs(KEY_EXPIRATION_MS);
+        append(before, key(2, false), 1);
+        before.append(Batches.idempotent(key(3, true), (short) 0, 0, 1, new byte[1]), 0, AppendOrigin.CLIENT);
+        before.write();
+        before.retire();
+
+        PartitionLog log = open("t-0");
+        clock.advanceMs(KEY_EXPIRATION_MS - 1);
+        log.expireProducers();
+        assertThat(log.hasProducer(key(1, false))).isFalse();
+        assertThat(log.hasProducer(key(2, false))).isTrue();
+        assertThat(log.hasProducer(key(3, true))).isTrue();
+
+        clock.advanceMs(1);
+        log.expireProducers();
+        assertThat(log.producerCount()).isZero();
+    }
+
+    @Test
+    void derivedIdsDoNotMakeNewProducersCountAsRunning() throws IOException {
+        PartitionLog log = open("t-0");
+        append(log, key(1, false), 1);
+        append(log, DerivedProducerIds.ofGateway(1), 1);
+        log.retire();
+        log = open("t-0");
+        memory.add(LIMIT_BYTES);
+
+        assertThat(log.hasRoomForProducer(1)).isFalse();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.tidemark.replication.partition;
 
 import io.tidemark.replication.flow.WriteGate;
 import io.tidemark.replication.isr.IsrTracker;
+import io.tidemark.replication.producer.DerivedProducerIds;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.record.AppendOutcome;
 import io.tidemark.replication.record.AppendOutcome.Appended;
@@ -102,7 +103,9 @@ final class LeaderAppends {
         if (isr.registration().isReadOnly())
             return ProduceResult.READ_ONLY;
         long producerId = RecordBatch.producerId(records);
-        return producerId <= RecordBatch.NO_PRODUCER_ID || local.log().hasRoomForProducer(producerId) ? null
+        if (producerId <= RecordBatch.NO_PRODUCER_ID || local.log().hasRoomForProducer(producerId))
+            return null;
+        return DerivedProducerIds.isKey(producerId) ? ProduceResult.NO_ROOM_FOR_KEY
                 : ProduceResult.producerBudgetFull(context.brokerId());
     }
 

@@ -14,6 +14,7 @@ import io.tidemark.replication.metadata.Mirroring;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.PartitionRole.Offline;
 import io.tidemark.replication.partition.PartitionRole.Settling;
+import io.tidemark.replication.producer.DerivedProducerIds;
 import io.tidemark.replication.producer.ProducerState;
 import io.tidemark.replication.record.Damage;
 import io.tidemark.replication.repair.RepairOutcome;
@@ -689,11 +690,14 @@ public final class Partition {
         Errors error = role.check(PartitionFetch.NO_EPOCH, false);
         if (error != Errors.NONE)
             return error;
-        int count = local.log().producerCount();
+        int count = local.log().producerCount() - local.log().keyCount();
         if (room.getAndUpdate(left -> left < count ? left : left - count) < count)
             return Errors.POLICY_VIOLATION;
         local.log().expireProducers(); // The next sweep may be minutes away.
-        local.log().forEachProducer(sink);
+        local.log().forEachProducer(each -> {
+            if (!DerivedProducerIds.isKey(each.producerId()) || each.hasOpenTransaction())
+                sink.accept(each);
+        });
         return Errors.NONE;
     }
 

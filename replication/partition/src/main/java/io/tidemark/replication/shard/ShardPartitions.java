@@ -164,7 +164,7 @@ public final class ShardPartitions {
 
     private boolean isProducerBudgetFull() {
         ProducerBudget budget = logs == null ? null : logs.producerBudget();
-        return budget != null && budget.isFull();
+        return budget != null && (budget.isFull() || budget.hasManyKeys());
     }
 
     /** Returns the heap of the logs' segments, which each check for lagging followers updates. */

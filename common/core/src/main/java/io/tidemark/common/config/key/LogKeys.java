@@ -144,6 +144,11 @@ public final class LogKeys {
             .ms("producer.id.expiration.ms", 86_400_000)
             .atLeast(1).dynamic().served()
             .doc("How long a partition keeps the state of an idempotent producer that has stopped writing to it.");
+    public static final ConfigKey<Integer> HTTP_IDEMPOTENCY_KEY_EXPIRATION_MS = TABLE
+            .ms("http.idempotency.key.expiration.ms", 600_000)
+            .atLeast(60_000).own().served()
+            .doc("For how long at least a partition recognizes a repeated write with an `Idempotency-Key`."
+                    + " Set it on all brokers, also on those without an HTTP listener.");
     public static final ConfigKey<Integer> NUM_RECOVERY_THREADS_PER_DATA_DIR = TABLE
             .count("num.recovery.threads.per.data.dir", 2)
             .atLeast(1).dynamic().served()

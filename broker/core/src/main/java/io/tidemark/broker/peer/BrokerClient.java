@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
@@ -39,7 +41,15 @@ public final class BrokerClient {
     private static final Set<Errors> BEFORE_APPEND = Set.of(Errors.INVALID_RECORD, Errors.INVALID_TIMESTAMP,
             Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE, Errors.POLICY_VIOLATION,
             Errors.TOPIC_AUTHORIZATION_FAILED, Errors.NOT_ENOUGH_REPLICAS, Errors.UNKNOWN_TOPIC_ID,
-            Errors.CONCURRENT_TRANSACTIONS);
+            Errors.CONCURRENT_TRANSACTIONS, Errors.INVALID_TOPIC_EXCEPTION);
+
+    /** Sends a request once, as {@link Peers#send} does, for a caller with connections of another kind. */
+    @FunctionalInterface
+    public interface RequestSender {
+        /** Runs {@code onUnsent} before the callback if it is certain that the broker has not got the request. */
+        void send(int brokerId, short version, ApiMessage request, int timeoutMs, Runnable onUnsent,
+                Consumer<@Nullable ApiMessage> callback);
+    }
 
     /** Decides for how long a request is repeated after retriable errors. */
     @FunctionalInterface
@@ -59,17 +69,23 @@ public final class BrokerClient {
      * The result of a write.
      *
      * @param error NONE once all replicas in sync have the batch
-     * @param why the error, with the leader's message if it has sent one
+     * @param message the leader's, if it has sent one
+     * @param logAppendTimeMs as in {@link ProduceResult}
      * @param refusals the reasons against single records, by their index
      * @param isRefused whether it is certain that no attempt has stored the batch
      */
-    public record WriteOutcome(Errors error, String why, long baseOffset, Map<Integer, String> refusals,
-            boolean isRefused) {}
+    public record WriteOutcome(Errors error, @Nullable String message, long baseOffset, long logAppendTimeMs,
+            Map<Integer, String> refusals, boolean isRefused) {
+        /** Returns the error with the leader's message. */
+        public String why() {
+            return describe(error, message);
+        }
+    }
 
     private final Shard shard;
     private final Clock clock;
-    private final Supplier<ClusterImage> images;
-    private final Peers peers;
+    private final ToIntFunction<TopicIdPartition> leaders;
+    private final RequestSender sender;
     private final int writeTimeoutMs;
     private boolean isClosed;
 
@@ -81,10 +97,23 @@ public final class BrokerClient {
      */
     public BrokerClient(Shard shard, Clock clock, Supplier<ClusterImage> images, Peers peers,
             int writeTimeoutMs) {
+        this(shard, clock, partition -> leaderIn(images.get(), partition).orElse(PartitionImage.NO_LEADER),
+                (broker, version, request, timeoutMs, _, callback) -> peers.send(broker, version, request,
+                        timeoutMs, callback),
+                writeTimeoutMs);
+    }
+
+    /**
+     * Creates a client whose requests take another way, such as the links of a user.
+     *
+     * @param leaders returns a partition's current leader, or {@link PartitionImage#NO_LEADER}
+     */
+    public BrokerClient(Shard shard, Clock clock, ToIntFunction<TopicIdPartition> leaders,
+            RequestSender sender, int writeTimeoutMs) {
         this.shard = shard;
         this.clock = clock;
-        this.images = images;
-        this.peers = peers;
+        this.leaders = leaders;
+        this.sender = sender;
         this.writeTimeoutMs = writeTimeoutMs;
     }
 
@@ -95,6 +124,12 @@ public final class BrokerClient {
      * @param callback gets the last attempt's error, and its response if there was one
      */
     public void call(IntSupplier broker, short version, Supplier<ApiMessage> request,
+            Function<ApiMessage, Short> errorCode, RetryLimit limit,
+            BiConsumer<Errors, @Nullable ApiMessage> callback) {
+        call(broker, version, request, () -> {}, errorCode, limit, callback);
+    }
+
+    private void call(IntSupplier broker, short version, Supplier<ApiMessage> request, Runnable onUnsent,
             Function<ApiMessage, Short> errorCode, RetryLimit limit,
             BiConsumer<Errors, @Nullable ApiMessage> callback) {
         long startMs = clock.monotonicMs();
@@ -112,7 +147,7 @@ public final class BrokerClient {
                 if (to == PartitionImage.NO_LEADER)
                     response.arrived(null);
                 else
-                    peers.send(to, version, request.get(), timeoutMs, response::arrived);
+                    sender.send(to, version, request.get(), timeoutMs, onUnsent, response::arrived);
             }
 
             private void received(@Nullable ApiMessage response) {
@@ -151,22 +186,25 @@ public final class BrokerClient {
             WriteLimit limit, Consumer<WriteOutcome> callback) {
         // The attempts that were sent and not refused.
         AtomicInteger inDoubt = new AtomicInteger();
-        call(() -> leaderOf(to), ProduceMessages.VERSION, () -> {
+        call(() -> leaders.applyAsInt(to), ProduceMessages.VERSION, () -> {
             inDoubt.incrementAndGet();
             return ProduceMessages.request(to.topicId(), Map.of(to.partition(), batch.get()), writeTimeoutMs)
                     .setTransactionalId(transactionalId);
-        }, response -> {
+        }, inDoubt::decrementAndGet, response -> {
             PartitionProduceResponse result = ProduceMessages.results(response).getFirst();
-            if (isRefusal(result, leaderOf(to)))
+            // A transaction must not go on after an error of its sequence, as it does after a refusal.
+            if (isRefusal(result, leaders.applyAsInt(to)) || (transactionalId == null
+                    && result.errorCode() == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER.code()))
                 inDoubt.decrementAndGet();
             return result.errorCode();
         }, (_, elapsedMs) -> limit.permits(inDoubt.get() > 0, elapsedMs),
                 (error, response) -> callback.accept(outcome(error, response, inDoubt.get() == 0)));
     }
 
-    private int leaderOf(TopicIdPartition id) {
-        PartitionImage partition = images.get().topics().partition(id.topicId(), id.partition());
-        return partition == null ? PartitionImage.NO_LEADER : partition.leader();
+    /** Returns a partition's leader or {@link PartitionImage#NO_LEADER}; empty if there is no such partition. */
+    public static OptionalInt leaderIn(ClusterImage image, TopicIdPartition id) {
+        PartitionImage partition = image.topics().partition(id.topicId(), id.partition());
+        return partition == null ? OptionalInt.empty() : OptionalInt.of(partition.leader());
     }
 
     /** Only its message tells a disk that has no room from one that has failed during the append. */
@@ -179,13 +217,18 @@ public final class BrokerClient {
 
     private static WriteOutcome outcome(Errors error, @Nullable ApiMessage response, boolean isRefused) {
         if (response == null)
-            return new WriteOutcome(error, error.name(), -1, Map.of(), isRefused);
+            return new WriteOutcome(error, null, -1, -1, Map.of(), isRefused);
         PartitionProduceResponse result = ProduceMessages.results(response).getFirst();
-        String why = result.errorMessage() == null ? error.name() : error + ": " + result.errorMessage();
+        String why = describe(error, result.errorMessage());
         Map<Integer, String> refusals = new HashMap<>();
         result.recordErrors().forEach(refusal -> refusals.put(refusal.batchIndex(),
                 Objects.requireNonNullElse(refusal.batchIndexErrorMessage(), why)));
-        return new WriteOutcome(error, why, result.baseOffset(), refusals, isRefused);
+        return new WriteOutcome(error, result.errorMessage(), result.baseOffset(), result.logAppendTimeMs(),
+                refusals, isRefused);
+    }
+
+    private static String describe(Errors error, @Nullable String message) {
+        return message == null ? error.name() : error + ": " + message;
     }
 
     /** Stops all requests: they are not repeated, and their callbacks are not called. */

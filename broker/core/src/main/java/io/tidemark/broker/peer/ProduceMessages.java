@@ -9,6 +9,7 @@ import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
@@ -37,6 +38,13 @@ public final class ProduceMessages {
                 .setTimeoutMs(timeoutMs);
         request.topicData().add(topic);
         return request;
+    }
+
+    /** Returns a response that has only one of the results of another. */
+    public static ApiMessage response(PartitionProduceResponse result) {
+        ProduceResponseData response = new ProduceResponseData();
+        response.responses().add(new TopicProduceResponse().setPartitionResponses(List.of(result)));
+        return response;
     }
 
     /** Returns the results of the partitions. */

@@ -61,7 +61,7 @@ public final class RestService implements BrokerService {
                 context.config().get(RestKeys.HTTP_WEBHOOK_SECRETS));
         factory = listener -> new RestApplication(node, listener, schemas, metrics,
                 context.replicas().shards().size(),
-                heapBytes, webhooks);
+                heapBytes, context.images(), webhooks);
     }
 
     public RecordApplication records(HttpEndpoint endpoint) {

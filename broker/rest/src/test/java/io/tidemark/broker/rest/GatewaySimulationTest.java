@@ -150,6 +150,7 @@ class GatewaySimulationTest {
     void resultsOfWritesAreTrueEachRecordIsReadAndAcceptedOnceAndNothingRemains() {
         Seeds.forEach(20, 1_000, seed -> {
             GatewayWorld world = new GatewayWorld(seed);
+            world.brokers.failsAfterAppends = true;
             Stream.<Supplier<CompletableFuture<Void>>>of(world::write, world::write, world::read, world::work,
                     world::work,
                     world::work).map(world::repeat).forEach(world.clients::add);

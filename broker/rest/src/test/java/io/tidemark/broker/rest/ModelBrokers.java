@@ -11,6 +11,9 @@ import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.SettlePart;
 import io.tidemark.common.status.StatusParts;
 import io.tidemark.common.wire.NodeStatusBody;
+import io.tidemark.replication.producer.ProducerStates;
+import io.tidemark.replication.record.AppendOutcome;
+import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.sim.SeededRandomness;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -18,10 +21,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
@@ -97,9 +102,17 @@ final class ModelBrokers implements LinkDialer {
             .toList();
     final Set<String> members = new HashSet<>();
     final List<ModelLink> links = new ArrayList<>();
+    final List<ProducerStates> producers = Stream.generate(ProducerStates::new).limit(PARTITIONS).toList();
+    /** The errors of the next batches. With NONE, and with NOT_LEADER_OR_FOLLOWER, the batch is appended. */
+    final Deque<Errors> produceErrors = new ArrayDeque<>();
+    /** Whether leaders sometimes lose their partition between an append and its response. */
+    boolean failsAfterAppends;
+    boolean throttles = true;
+    boolean isReachable = true;
+    int produceRequests;
     boolean hasCoordinator = true;
     private @Nullable MemoryRecords storedBatch;
-    private final int[] leaders = IntStream.range(0, PARTITIONS).map(each -> each % BROKERS).toArray();
+    final int[] leaders = IntStream.range(0, PARTITIONS).map(each -> each % BROKERS).toArray();
     private final Shard loop;
     private final Clock clock;
     private final SeededRandomness random;
@@ -114,6 +127,10 @@ final class ModelBrokers implements LinkDialer {
     void store(MemoryRecords batch) {
         storedBatch = batch;
         batch.records().forEach(_ -> logs.getFirst().add(new ModelRecord("")));
+    }
+
+    OptionalInt leaderOf(TopicIdPartition partition) {
+        return OptionalInt.of(leaders[partition.partition()]);
     }
 
     /** Moves a leader, which ends the locks of its partition, or breaks a connection. */
@@ -133,7 +150,10 @@ final class ModelBrokers implements LinkDialer {
     public RequestLink open(int broker, BrokerLink.Listener listener) {
         ModelLink link = new ModelLink(broker, listener);
         links.add(link);
-        link.later(listener::onConnected);
+        link.later(isReachable ? listener::onConnected : () -> {
+            link.close();
+            listener.onClosed("java.net.ConnectException: Connection refused");
+        });
         return link;
     }
 
@@ -233,18 +253,38 @@ final class ModelBrokers implements LinkDialer {
 
         private ApiMessage produce(ProduceRequestData request) {
             TopicProduceResponse topic = new TopicProduceResponse();
-            for (PartitionProduceData each : request.topicData().iterator().next().partitionData()) {
-                List<ModelRecord> log = logs.get(each.index());
-                topic.partitionResponses().add(new PartitionProduceResponse().setIndex(each.index())
-                        .setErrorCode(errorOf(each.index())).setBaseOffset(log.size()));
-                if (leads(each.index()))
-                    ((MemoryRecords) each.records()).records()
-                            .forEach(record -> log.add(new ModelRecord(Utils.utf8(record.value()))));
-            }
+            produceRequests++;
+            for (PartitionProduceData each : request.topicData().iterator().next().partitionData())
+                topic.partitionResponses().add(produce(each).setIndex(each.index()));
             ProduceResponseData response = new ProduceResponseData()
-                    .setThrottleTimeMs(random.oneIn(30) ? random.nextInt(2_000) : 0);
+                    .setThrottleTimeMs(throttles && random.oneIn(30) ? random.nextInt(2_000) : 0);
             response.responses().add(topic);
             return response;
+        }
+
+        private PartitionProduceResponse produce(PartitionProduceData data) {
+            if (!leads(data.index()))
+                return new PartitionProduceResponse().setErrorCode(errorOf(data.index()));
+            Errors error = !produceErrors.isEmpty() ? produceErrors.remove()
+                    : failsAfterAppends && random.oneIn(10) ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.NONE;
+            PartitionProduceResponse result = error == Errors.NONE || error == Errors.NOT_LEADER_OR_FOLLOWER
+                    ? append(data.index(), (MemoryRecords) data.records()) : new PartitionProduceResponse();
+            return error == Errors.NONE ? result : result.setErrorCode(error.code());
+        }
+
+        private PartitionProduceResponse append(int partition, MemoryRecords records) {
+            List<ModelRecord> log = logs.get(partition);
+            PartitionProduceResponse result = new PartitionProduceResponse().setBaseOffset(log.size());
+            RecordBatch batch = new RecordBatch()
+                    .wrap(ByteBuffer.wrap(Utils.toArray(records.buffer())).putLong(0, log.size()), 0);
+            AppendOutcome known = producers.get(partition).check(batch);
+            if (known instanceof AppendOutcome.Duplicate(long first, _, _))
+                return result.setBaseOffset(first);
+            if (known instanceof AppendOutcome.Refused(Errors error, _))
+                return result.setErrorCode(error.code());
+            producers.get(partition).append(batch);
+            records.records().forEach(record -> log.add(new ModelRecord(Utils.utf8(record.value()))));
+            return result;
         }
 
         private ApiMessage offset(ListOffsetsPartition wanted) {

@@ -39,6 +39,7 @@ import io.tidemark.common.status.Delegation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,7 +131,7 @@ final class SimulatedGateway {
         RestMetrics metrics = new RestMetrics();
         Gateway gateway = Gateway.of(0, loop, workers, clock,
                 new UserLinks(loop, clock, brokers, metrics, HEAP_BYTES), metrics,
-                HEAP_BYTES);
+                HEAP_BYTES, brokers::leaderOf, random);
         SchemaAccess schemas = new SchemaAccess(gateway,
                 registry.schemas);
         routes = RestApplication.routes(new DescribeRoutes(gateway, "cluster"),
@@ -144,11 +145,17 @@ final class SimulatedGateway {
 
     /** @param body empty for a GET */
     CompletableFuture<JsonAnswer> call(String target, String body, CompletableFuture<Void> interrupted) {
+        return call(target, body, interrupted, Map.of());
+    }
+
+    CompletableFuture<JsonAnswer> call(String target, String body, CompletableFuture<Void> interrupted,
+            Map<String, String> moreHeaders) {
         QueryStringDecoder url = new QueryStringDecoder(target);
         List<String> path = List.of(url.path().substring(1).split("/"));
-        RequestHead head = new RequestHead(body.isEmpty() ? "GET" : "POST", path, url.parameters(),
-                Map.of("content-type", target.startsWith("/topics") ? "application/vnd.kafka.text.v2+json"
-                        : JsonReplies.JSON));
+        Map<String, String> headers = new HashMap<>(moreHeaders);
+        headers.put("content-type",
+                target.startsWith("/topics") ? "application/vnd.kafka.text.v2+json" : JsonReplies.JSON);
+        RequestHead head = new RequestHead(body.isEmpty() ? "GET" : "POST", path, url.parameters(), headers);
         return send(head, body, interrupted).orElseThrow().thenApply(SimulatedGateway::parse);
     }
 

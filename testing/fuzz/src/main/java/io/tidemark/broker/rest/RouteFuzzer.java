@@ -83,8 +83,8 @@ public final class RouteFuzzer implements FuzzTarget {
                 FuzzInput.of(0, RECORDS + "&max_records=1&max_bytes=9&format=binary", "text/event-stream", "",
                         "1", 1, 0, batch),
                 FuzzInput.of(1, "/topics/jobs/partitions/1", "",
-                        "application/vnd.kafka.binary.v2+json; charset=utf-8", "", 0),
-                FuzzInput.of(2, "/v3/clusters/cluster/topics/jobs/records", "", "application/json", "", 0),
+                        "application/vnd.kafka.binary.v2+json; charset=utf-8", "\"k\"", 0),
+                FuzzInput.of(2, "/v3/clusters/cluster/topics/jobs/records", "", "application/json", "k", 0),
                 FuzzInput.of(3, "/queues/billing/receive", "", "application/json", "", 1, 1, batch));
     }
 
@@ -97,8 +97,8 @@ public final class RouteFuzzer implements FuzzTarget {
         FuzzInput in = new FuzzInput(input);
         String body = in.choice(BODIES);
         Optional<RequestHead> head = RequestHeads.parse(body.isEmpty() ? HttpMethod.GET : HttpMethod.POST,
-                in.text(),
-                Map.of("Accept", in.text(), "Content-Type", in.text(), "Last-Event-ID", in.text()));
+                in.text(), Map.of("Accept", in.text(), "Content-Type", in.text(),
+                        body.isEmpty() ? "Last-Event-ID" : "Idempotency-Key", in.text()));
         Optional<MemoryRecords> stored = in.flag() ? validated(in)
                 : Optional.of(MemoryRecords.withRecords(Compression.NONE, recordOf(in.rest())));
         return head.isPresent() && stored.isPresent() && isServed(head.get(), body, stored.get());

@@ -15,7 +15,9 @@ import java.util.concurrent.atomic.LongAdder;
 public final class RestMetrics implements MetricSource {
     /** What has happened to a record. */
     public enum RecordEvent {
-        WRITTEN, WRITE_FAILED, READ, RECEIVED, ACCEPTED, RELEASED, REJECTED, RENEWED, RETURNED, RECEIPT_FAILED
+        WRITTEN, WRITE_FAILED, READ, RECEIVED, ACCEPTED, RELEASED, REJECTED, RENEWED, RETURNED, RECEIPT_FAILED,
+        /** Its write has failed since there is no room for its idempotency key. */
+        KEY_REFUSED
     }
 
     private final Map<RecordEvent, LongAdder> records = new EnumMap<>(RecordEvent.class);

@@ -3,17 +3,21 @@ package io.tidemark.broker.rest.client;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.tidemark.broker.peer.BrokerClient;
 import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.call.RestMetrics;
 import io.tidemark.common.port.Clock;
+import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.Delegation;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -21,13 +25,16 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the routes work with. The methods are safe on any thread; {@code links} is used only on the event loop.
+ * What the routes work with. The methods are safe on any thread; {@code links}, {@code producers} and {@code turns} are
+ * used only on the event loop.
  *
  * @param nodeId this broker, which answers the questions about the cluster
  * @param workers parse, encode and render
+ * @param leaders as {@link BrokerClient#leaderIn}, in this broker's newest metadata
  */
 public record Gateway(int nodeId, Shard loop, Executor workers, Clock clock, UserLinks links,
-        RecentResults<TopicQuery, TopicRoute> routes, FetchPermits permits, RestMetrics metrics) {
+        RecentResults<TopicQuery, TopicRoute> routes, FetchPermits permits, RestMetrics metrics,
+        Function<TopicIdPartition, OptionalInt> leaders, IdleProducers producers, KeylessTurns turns) {
     /** For how long a request is repeated that has failed for the moment, as during a change of leader. */
     public static final int RETRY_TIMEOUT_MS = 10_000;
 
@@ -39,10 +46,12 @@ public record Gateway(int nodeId, Shard loop, Executor workers, Clock clock, Use
     private static final int MAX_CACHED_PARTITIONS = 100_000;
 
     public static Gateway of(int nodeId, Shard loop, Executor workers, Clock clock, UserLinks links,
-            RestMetrics metrics, long heapBytes) {
+            RestMetrics metrics, long heapBytes, Function<TopicIdPartition, OptionalInt> leaders,
+            Randomness random) {
         return new Gateway(nodeId, loop, workers, clock, links,
                 new RecentResults<>(loop, MAX_CACHED_PARTITIONS, (_, route) -> route.partitions().size()),
-                new FetchPermits(loop, heapBytes), metrics);
+                new FetchPermits(loop, heapBytes), metrics, leaders, new IdleProducers(random, heapBytes),
+                new KeylessTurns(random));
     }
 
     public long nowMs() {
@@ -83,7 +92,7 @@ public record Gateway(int nodeId, Shard loop, Executor workers, Clock clock, Use
     }
 
     /** Waits before a retry, which then looks up the leaders again. The first attempt was at {@code startMs}. */
-    public CompletableFuture<Void> backOff(TopicQuery query, RestError error, long startMs) {
+    private CompletableFuture<Void> backOff(TopicQuery query, RestError error, long startMs) {
         metrics.countRetry();
         return pause(Math.max(RETRIES.pauseMs(nowMs() - startMs), error.retryAfterMs()))
                 .thenRunAsync(() -> routes.forget(query), loop);

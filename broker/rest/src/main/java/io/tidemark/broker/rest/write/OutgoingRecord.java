@@ -3,6 +3,7 @@ package io.tidemark.broker.rest.write;
 import io.tidemark.broker.rest.call.RestError;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
@@ -36,5 +37,9 @@ final class OutgoingRecord {
             bytes += HEADER_OVERHEAD_BYTES + Utils.utf8Length(each.key())
                     + (each.value() == null ? 0 : each.value().length);
         maxBytes = bytes;
+    }
+
+    SimpleRecord toSimpleRecord() {
+        return new SimpleRecord(timestampMs, key, value, headers);
     }
 }

@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The routes that write. Called on the workers. */
 public final class WriteRoutes {
@@ -44,7 +44,6 @@ public final class WriteRoutes {
     /** The records in progress. Their bodies are in the listener's budget. */
     private final MemoryBudget budget;
     private final int maxV2Records;
-    private final AtomicInteger turns = new AtomicInteger();
 
     public WriteRoutes(Gateway gateway, SchemaAccess schemas, String clusterId, long heapBytes) {
         this.gateway = gateway;
@@ -60,12 +59,12 @@ public final class WriteRoutes {
                 : SubmittedRecord.ANY_PARTITION;
         V2Body reader = new V2Body(call.contentType(), call.topic(), partition);
         return holding(call, call::body,
-                body -> write(call, reader.read(body, maxV2Records), WriteResults::toV2));
+                body -> write(call, reader.read(body, maxV2Records), IdempotencyKey.of(call), WriteResults::toV2));
     }
 
     public CompletableFuture<HttpReply> v3(RestCall call) {
         call.requireCluster(clusterId);
-        return holding(call, call::jsonBody, body -> write(call, new V3Body(call.topic()).read(body),
+        return holding(call, call::jsonBody, body -> write(call, new V3Body(call.topic()).read(body), IdempotencyKey.of(call),
                 results -> results.toV3(clusterId, call.topic())));
     }
 
@@ -91,7 +90,7 @@ public final class WriteRoutes {
     }
 
     private CompletableFuture<HttpReply> webhook(RestCall call, WebhookBody reader) {
-        return holding(call, call::body, body -> write(call, List.of(reader.read(body)), WriteResults::toV2));
+        return holding(call, call::body, body -> write(call, List.of(reader.read(body)), IdempotencyKey.of(call), WriteResults::toV2));
     }
 
     /**
@@ -106,13 +105,13 @@ public final class WriteRoutes {
     }
 
     private CompletableFuture<HttpReply> write(RestCall call, List<SubmittedRecord> submitted,
-            Function<WriteResults, HttpReply> reply) {
+            @Nullable IdempotencyKey key, Function<WriteResults, HttpReply> reply) {
         TopicQuery topic = TopicQuery.byName(call.user(), call.topic());
         Set<SchemaQuery> queries = SubmittedRecord.schemasOf(submitted);
         long objects = submitted.size() + submitted.stream().mapToLong(each -> each.headers().size()).sum();
         Function<Map<SchemaQuery, UsableSchema>, CompletableFuture<HttpReply>> send = found -> {
             requireRoom(HEAP_BYTES_PER_OBJECT * objects);
-            return send(topic, new WriteResults(submitted, found, encode(submitted, found)), reply);
+            return send(topic, new WriteResults(submitted, found, encode(submitted, found)), key, reply);
         };
         // The topic comes first, so that a misspelled one registers no schema.
         return within(HEAP_BYTES_PER_OBJECT * objects, () -> queries.isEmpty() ? send.apply(Map.of())
@@ -138,10 +137,12 @@ public final class WriteRoutes {
 
     /** Counts the records twice: as they are encoded, and in their batches. */
     private CompletableFuture<HttpReply> send(TopicQuery topic, WriteResults results,
-            Function<WriteResults, HttpReply> reply) {
+            @Nullable IdempotencyKey key, Function<WriteResults, HttpReply> reply) {
         List<OutgoingRecord> records = results.records();
+        RequestDigest digest = key == null ? null
+                : new RequestDigest(topic.user(), key, results.submitted(), records);
         return within(2 * records.stream().mapToLong(each -> each.maxBytes).sum(),
-                () -> new TopicWrite(gateway, topic).write(records, turns.getAndIncrement())
+                () -> new TopicWrite(gateway, topic, digest).write(records)
                         .thenApplyAsync(_ -> {
                             int failed = results.errors().size();
                             gateway.metrics().count(RestMetrics.RecordEvent.WRITTEN, records.size() - failed);

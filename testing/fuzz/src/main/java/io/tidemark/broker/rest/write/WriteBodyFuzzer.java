@@ -14,6 +14,8 @@ import io.tidemark.testing.fuzz.FuzzTarget;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.utils.Utils;
 
 /** The bodies of writes by v2 and v3: a value is stored as another parser reads it, and fits the size that is reserved. */
@@ -60,9 +62,7 @@ public final class WriteBodyFuzzer implements FuzzTarget {
     private static void check(String format, byte[] body, List<SubmittedRecord> records) throws IOException {
         for (int i = 0; i < records.size(); i++) {
             OutgoingRecord record = records.get(i).encode(i, Map.of(), 0);
-            PartitionWrite write = new PartitionWrite();
-            write.add(record);
-            assertThat(write.nextBatch().sizeInBytes())
+            assertThat(MemoryRecords.withRecords(Compression.NONE, record.toSimpleRecord()).sizeInBytes())
                     .isLessThanOrEqualTo(RecordBatch.HEADER_BYTES + record.maxBytes);
             if (record.value == null || format.equals("v3"))
                 continue;

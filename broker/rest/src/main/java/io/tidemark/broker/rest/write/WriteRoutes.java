@@ -59,12 +59,12 @@ public final class WriteRoutes {
                 : SubmittedRecord.ANY_PARTITION;
         V2Body reader = new V2Body(call.contentType(), call.topic(), partition);
         return holding(call, call::body,
-                body -> write(call, reader.read(body, maxV2Records), IdempotencyKey.of(call), WriteResults::toV2));
+                body -> write(call, reader.read(body, maxV2Records), WriteResults::toV2));
     }
 
     public CompletableFuture<HttpReply> v3(RestCall call) {
         call.requireCluster(clusterId);
-        return holding(call, call::jsonBody, body -> write(call, new V3Body(call.topic()).read(body), IdempotencyKey.of(call),
+        return holding(call, call::jsonBody, body -> write(call, new V3Body(call.topic()).read(body),
                 results -> results.toV3(clusterId, call.topic())));
     }
 
@@ -90,7 +90,7 @@ public final class WriteRoutes {
     }
 
     private CompletableFuture<HttpReply> webhook(RestCall call, WebhookBody reader) {
-        return holding(call, call::body, body -> write(call, List.of(reader.read(body)), IdempotencyKey.of(call), WriteResults::toV2));
+        return holding(call, call::body, body -> write(call, List.of(reader.read(body)), WriteResults::toV2));
     }
 
     /**
@@ -102,6 +102,11 @@ public final class WriteRoutes {
         requireRoom(0);
         byte[] body = source.get();
         return within(call.http().head().isCompressed() ? body.length : 0, () -> write.apply(body));
+    }
+
+    private CompletableFuture<HttpReply> write(RestCall call, List<SubmittedRecord> submitted,
+            Function<WriteResults, HttpReply> reply) {
+        return write(call, submitted, IdempotencyKey.of(call), reply);
     }
 
     private CompletableFuture<HttpReply> write(RestCall call, List<SubmittedRecord> submitted,

@@ -37,11 +37,6 @@ final class HttpScheduleSender implements ScheduleSender {
     }
 
     @Override
-    public boolean isIdempotent() {
-        return false;
-    }
-
-    @Override
     public WriteOutcome send(String topic, String key, @Nullable String value, Map<String, String> headers)
             throws InterruptedException {
         Map<String, Object> record = new HashMap<>(Map.of("key", key, "headers", headers.entrySet().stream()

@@ -20,11 +20,8 @@ import java.util.stream.Stream;
 final class ScheduleChecker {
     private static final int MAX_EXAMPLES = 3;
 
-    /**
-     * @param acknowledgedMs empty if the outcome is unknown
-     * @param isIdempotent whether it was stored at most once
-     */
-    record SentChange(ScheduleChange change, OptionalLong acknowledgedMs, boolean isIdempotent) {}
+    /** @param acknowledgedMs empty if the outcome is unknown */
+    record SentChange(ScheduleChange change, OptionalLong acknowledgedMs) {}
 
     /**
      * A record that a reader of committed records has found at the target.
@@ -72,8 +69,7 @@ final class ScheduleChecker {
             if (each.version() < 0 || each.version() >= changes.size()
                     || changes.get(each.version()).change().isCancellation())
                 note(SchedulePromise.FOREIGN, changes, deliveries);
-            else if (!sources.add(each.sourceOffset())
-                    || (!isFirst && !mayHaveLateCopy(changes.get(each.version()))))
+            else if (!sources.add(each.sourceOffset()) || !isFirst)
                 note(SchedulePromise.TWICE, changes, deliveries);
             else
                 checkTime(each, changes, deliveries);
@@ -84,12 +80,6 @@ final class ScheduleChecker {
                         .noneMatch(each -> each.change().isCancellation())
                 && delivered.stream().noneMatch(each -> each >= owed))
             note(SchedulePromise.LOST, changes, deliveries);
-    }
-
-    /** A copy that is stored after the delivery is another schedule. One that is stored in time replaces the first. */
-    private boolean mayHaveLateCopy(SentChange sent) {
-        return !sent.isIdempotent() && sent.acknowledgedMs().orElse(Long.MAX_VALUE) >= earliestMs
-                .applyAsLong(sent.change().dueMs().orElseThrow());
     }
 
     private void checkTime(SeenDelivery delivery, List<SentChange> changes, List<SeenDelivery> deliveries) {

@@ -20,11 +20,6 @@ interface ScheduleSender extends AutoCloseable {
     /** How many threads should use it. */
     int threads();
 
-    /** Whether it stores a record at most once. Otherwise copies may precede the one that is acknowledged. */
-    default boolean isIdempotent() {
-        return true;
-    }
-
     /** Writes one record. */
     WriteOutcome send(String topic, String key, @Nullable String value, Map<String, String> headers)
             throws IOException, InterruptedException;

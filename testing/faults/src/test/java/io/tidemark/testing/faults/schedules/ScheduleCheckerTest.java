@@ -14,10 +14,9 @@ import org.junit.jupiter.api.Test;
 class ScheduleCheckerTest {
     private final List<SentChange> sent = new ArrayList<>();
     private final List<SeenDelivery> seen = new ArrayList<>();
-    private boolean isIdempotent = true;
 
     private void write(OptionalLong dueMs, OptionalLong acknowledgedMs) {
-        sent.add(new SentChange(new ScheduleChange("a", sent.size(), dueMs), acknowledgedMs, isIdempotent));
+        sent.add(new SentChange(new ScheduleChange("a", sent.size(), dueMs), acknowledgedMs));
     }
 
     private void schedule(long dueMs, long acknowledgedMs) {
@@ -50,26 +49,6 @@ class ScheduleCheckerTest {
         assertThat(broken()).containsExactly(SchedulePromise.TWICE);
         assertThat(new ScheduleChecker(sent, seen, dueMs -> dueMs).findings()).singleElement().asString()
                 .contains("more than once", "id=a");
-    }
-
-    @Test
-    void eachLateCopyOfAWriteWithoutIdempotenceMayBeDeliveredOnce() {
-        isIdempotent = false;
-        schedule(100, 120);
-        deliverFrom(7, 0, 100);
-        deliverFrom(9, 0, 130);
-        assertThat(broken()).isEmpty();
-        deliverFrom(9, 0, 140);
-        assertThat(broken()).containsExactly(SchedulePromise.TWICE);
-    }
-
-    @Test
-    void copiesThatWereStoredInTimeAreOneSchedule() {
-        isIdempotent = false;
-        schedule(100, 99);
-        deliverFrom(7, 0, 100);
-        deliverFrom(9, 0, 130);
-        assertThat(broken()).containsExactly(SchedulePromise.TWICE);
     }
 
     @Test

@@ -17,6 +17,7 @@ final class ModelProducers {
     /** A producer with all batches of its epoch. */
     static final class Producer {
         final List<Batch> batches = new ArrayList<>();
+        boolean isKey;
         short epoch = -1;
         int coordinatorEpoch = -1;
         long lastTimestampMs;
@@ -81,9 +82,12 @@ final class ModelProducers {
     }
 
     void append(RecordBatch batch, long nowMs) {
-        if (!producers.containsKey(batch.producerId()) && producers.size() >= maxProducers)
+        boolean isKey = DerivedProducerIds.isKey(batch.producerId());
+        if (!isKey && !producers.containsKey(batch.producerId())
+                && producers.values().stream().filter(each -> !each.isKey).count() >= maxProducers)
             removeOldest();
         Producer producer = producers.computeIfAbsent(batch.producerId(), _ -> new Producer());
+        producer.isKey = isKey;
         if (producer.epoch != batch.producerEpoch())
             producer.batches.clear();
         producer.epoch = batch.producerEpoch();
@@ -102,15 +106,16 @@ final class ModelProducers {
     }
 
     private void removeOldest() {
-        List<Long> offsets = producers.values().stream().filter(Producer::isIdle).map(Producer::lastOffset)
-                .sorted().toList();
+        List<Long> offsets = producers.values().stream().filter(each -> !each.isKey && each.isIdle())
+                .map(Producer::lastOffset).sorted().toList();
         long last = offsets.get(Math.min(maxProducers / 8, offsets.size() - 1));
-        producers.values().removeIf(each -> each.isIdle() && each.lastOffset() <= last);
+        producers.values().removeIf(each -> !each.isKey && each.isIdle() && each.lastOffset() <= last);
     }
 
-    int expire(long nowMs, long expirationMs) {
+    int expire(boolean ofKeys, long nowMs, long expirationMs) {
         int before = producers.size();
-        producers.values().removeIf(each -> each.isIdle() && nowMs - each.lastUsedMs >= expirationMs);
+        producers.values().removeIf(
+                each -> each.isKey == ofKeys && each.isIdle() && nowMs - each.lastUsedMs >= expirationMs);
         return before - producers.size();
     }
 

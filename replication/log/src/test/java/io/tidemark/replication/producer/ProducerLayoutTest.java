@@ -52,7 +52,10 @@ class ProducerLayoutTest {
             }
             if (random.nextInt(1_000) == 0) {
                 int expirationMs = random.nextInt(2_000);
-                assertThat(states.expire(nowMs, expirationMs)).isEqualTo(model.expire(nowMs, expirationMs));
+                assertThat(states.expire(nowMs, expirationMs))
+                        .isEqualTo(model.expire(false, nowMs, expirationMs));
+                assertThat(states.expireKeys(nowMs, expirationMs / 2))
+                        .isEqualTo(model.expire(true, nowMs, expirationMs / 2));
             }
             if (nowMs % STEPS_PER_COPY == 0) {
                 assertThat(states).as("seed %s, step %s", seed, nowMs).hasToString(model.toString());

@@ -109,7 +109,7 @@ final class PartitionWrite {
 
     /**
      * The time is that of the append if the topic uses it. For a duplicate, it is the greatest timestamp of the stored
-     * batch, which says nothing new if the sender has set it.
+     * batch. If the sender has set that, the records keep their own timestamps.
      */
     private void written(WriteOutcome outcome) {
         List<OutgoingRecord> batch = records.subList(done, sent);

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Readable;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link FieldWriter} writes; throws if a length or the end of the bytes is wrong. Not thread-safe. */
@@ -160,5 +161,13 @@ public final class FieldReader {
             throw new IllegalArgumentException(
                     "The length %d exceeds the remaining %d bytes.".formatted(length, bytes.remaining()));
         return length;
+    }
+
+    /** Reads tagged fields without interpreting them. */
+    public List<RawTaggedField> rawTagged() {
+        List<RawTaggedField> fields = new ArrayList<>(0);
+        for (int left = varint(); left > 0; left--)
+            fields.add(new RawTaggedField(varint(), bytes.readArray(checked(varint()))));
+        return fields;
     }
 }

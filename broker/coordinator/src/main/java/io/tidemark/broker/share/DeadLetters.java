@@ -10,9 +10,10 @@ public interface DeadLetters {
      * @param lastOffset inclusive
      * @param deliveryCount how often they were delivered
      * @param isRejected whether a consumer has rejected them; otherwise they were delivered too often
+     * @param reason what the consumer has said about it; may be empty
      */
     record GivenUp(SharePartitionId partition, int leaderEpoch, long firstOffset, long lastOffset,
-            int deliveryCount, boolean isRejected) {
+            int deliveryCount, boolean isRejected, String reason) {
         public GivenUp {
             if (firstOffset < 0 || firstOffset > lastOffset)
                 throw new IllegalArgumentException("offsets from " + firstOffset + " to " + lastOffset);

@@ -87,7 +87,7 @@ public final class ShareKeys implements FeatureKeys {
     public static final ConfigKey<Integer> GROUP_SHARE_MAX_RELEASE_BACKOFF_MS = TABLE
             .ms("group.share.max.release.backoff.ms", 60_000)
             .atLeast(0).dynamic().served()
-            .doc("How long a released record waits at most before it is delivered again, whatever its group sets. "
+            .doc("How long a released record waits at most before it is delivered again. Longer pauses are refused. "
                     + "Kafka has this from 4.5 on (KIP-1395).");
     public static final ConfigKey<Integer> GROUP_SHARE_MAX_SIZE = TABLE.count("group.share.max.size", 200)
             .between(1, 1_000).served().doc("How many members a share group may have.");
@@ -152,10 +152,12 @@ public final class ShareKeys implements FeatureKeys {
                     + " expired: off, fixed or exponential (doubled each time). Kafka has this from 4.5 on (KIP-1395).");
     public static final ConfigKey<Integer> SHARE_RELEASE_BACKOFF_MS = OF_GROUP
             .ms("share.release.backoff.ms", 2_000)
-            .atLeast(0).served().doc("The backoff after the first delivery.");
+            .atLeast(0).upTo(GROUP_SHARE_MAX_RELEASE_BACKOFF_MS).served()
+            .doc("The backoff after the first delivery.");
     public static final ConfigKey<Integer> SHARE_RELEASE_BACKOFF_MAX_MS = OF_GROUP
             .ms("share.release.backoff.max.ms", 60_000)
-            .atLeast(0).served().doc("The maximum backoff.");
+            .atLeast(0).upTo(GROUP_SHARE_MAX_RELEASE_BACKOFF_MS).served()
+            .doc("The maximum backoff. Unless it is set, it is at least the first backoff.");
     public static final ConfigKey<Integer> SHARE_PARTITION_MAX_BACKOFF_RECORDS = OF_GROUP
             .count("share.partition.max.backoff.records", 10_000).between(0, 16_000).served().own()
             .doc("How many records of one partition may wait for a retry without counting towards "

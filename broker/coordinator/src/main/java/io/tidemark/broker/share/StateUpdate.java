@@ -10,17 +10,19 @@ import java.util.List;
  * @param startOffset the first record that may still be delivered
  * @param deliveryCompleteCount how many records from that offset on will never be delivered again
  * @param batches what has changed; it replaces what was stored for the same offsets
- * @param isRewind whether the start offset may go back, because the log ends before the stored one
+ * @param isRewind whether the start offset may go back, for a redrive or because the log ends before the stored one
+ * @param redriveStep see {@link ShareState#redriveStep}; only a rewind has one
  */
 public record StateUpdate(int stateEpoch, int leaderEpoch, long startOffset, int deliveryCompleteCount,
-        List<StateBatch> batches, boolean isRewind) {
+        List<StateBatch> batches, boolean isRewind, int redriveStep) {
     public StateUpdate {
         batches = List.copyOf(batches);
     }
 
     public StateUpdate(int stateEpoch, int leaderEpoch, long startOffset, int deliveryCompleteCount,
             List<StateBatch> batches) {
-        this(stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount, batches, false);
+        this(stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount, batches, false,
+                ShareState.NO_REDRIVE);
     }
 
     /** Returns the start offset after this change. */

@@ -119,8 +119,8 @@ public final class GroupCoordinators {
      *
      * @param done called on any thread, with the last error of a coordinator or NONE
      */
-    public void list(Predicate<ListedGroup> isWanted, QueryCallback<ListedGroup> done) {
-        runtime.queryAll(GroupStateMachine::list, (lists, error) -> {
+    public void list(boolean withRedrives, Predicate<ListedGroup> isWanted, QueryCallback<ListedGroup> done) {
+        runtime.queryAll(withRedrives ? GroupStateMachine::list : GroupStateMachine::listWithoutRedrives, (lists, error) -> {
             try {
                 io.execute(() -> done.accept(
                         lists.stream().flatMap(each -> each.get().stream()).filter(isWanted).toList(),

@@ -8,6 +8,7 @@ import io.tidemark.broker.group.classic.GroupClient;
 import io.tidemark.broker.group.classic.JoinReply;
 import io.tidemark.broker.group.consumer.ConsumerGroups;
 import io.tidemark.broker.group.offset.Offsets;
+import io.tidemark.broker.group.offset.RedriveProgress;
 import io.tidemark.broker.group.share.ShareGroups;
 import io.tidemark.broker.group.share.ShareStateRequest;
 import io.tidemark.broker.group.state.GroupKind;
@@ -18,6 +19,7 @@ import io.tidemark.broker.group.state.StoredConsumerGroup;
 import io.tidemark.broker.group.state.StoredGroup;
 import io.tidemark.broker.group.streams.StreamsGroups;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Randomness;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +44,7 @@ public final class GroupStateMachine implements StateMachine<GroupsState, GroupR
     private final StreamsGroups streams;
     private final ShareGroups shares;
     private final Offsets offsets;
+    private final MetadataCache metadata;
 
     /**
      * Creates the state machine of a coordinator that is starting.
@@ -51,6 +54,7 @@ public final class GroupStateMachine implements StateMachine<GroupsState, GroupR
      */
     public GroupStateMachine(GroupSettings settings, MetadataCache metadata, Randomness randomness,
             Consumer<ShareStateRequest> states, GroupBudgets budgets) {
+        this.metadata = metadata;
         classic = new ClassicGroups(settings, randomness, budgets);
         consumers = new ConsumerGroups(metadata, randomness, classic, budgets);
         streams = new StreamsGroups(metadata, classic, budgets);
@@ -91,6 +95,15 @@ public final class GroupStateMachine implements StateMachine<GroupsState, GroupR
                 .of(ofClassic.get(), ConsumerGroups.list(committed), StreamsGroups.list(committed),
                         ShareGroups.list(committed))
                 .flatMap(List::stream).toList();
+    }
+
+    /** As {@link #list}, without the groups that only hold {@link RedriveProgress}. */
+    Supplier<List<ListedGroup>> listWithoutRedrives(CoordinatorStep<GroupsState, GroupRecord> step) {
+        Supplier<List<ListedGroup>> all = list(step);
+        GroupsState committed = step.committed();
+        ClusterImage image = metadata.get();
+        return () -> all.get().stream()
+                .filter(each -> !RedriveProgress.isGroup(each.groupId(), committed, image)).toList();
     }
 
     /** Deletes a group of any protocol without members, with what is stored for it. */

@@ -10,6 +10,7 @@ import io.tidemark.broker.net.DelegatedUser;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.peer.BrokerClient;
 import io.tidemark.broker.registry.validation.ValueSchemas;
+import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestCall;
 import io.tidemark.broker.rest.call.RestError;
@@ -23,7 +24,6 @@ import io.tidemark.broker.rest.schema.SchemaAccess;
 import io.tidemark.broker.rest.webhook.SignedWebhooks;
 import io.tidemark.broker.rest.write.WriteRoutes;
 import io.tidemark.broker.share.partition.AcknowledgeType;
-import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.status.Delegation;
 import io.tidemark.common.system.BoundedPool;
 import io.tidemark.common.system.EventLoopShard;
@@ -36,7 +36,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The gateway with its threads: passes each call to its route. Safe on any thread. */
@@ -57,8 +56,7 @@ final class RestApplication {
 
     /** @param listener the name of the listener by whose rules HTTP clients log in */
     RestApplication(LinkEnvironment node, String listener, ValueSchemas registry, RestMetrics metrics,
-            int shards,
-            long heapBytes, Supplier<ClusterImage> images, SignedWebhooks webhooks) {
+            MetadataCache metadata, int shards, long heapBytes, SignedWebhooks webhooks) {
         this.node = node;
         this.listener = listener;
         loops = ShardGroup.start("rest", 1, node.faults());
@@ -71,10 +69,10 @@ final class RestApplication {
             return link == null ? null : link.named(UserLinks.CLIENT_ID);
         }, metrics, heapBytes);
         Gateway gateway = Gateway.of(node.config().nodeId(), loop, workers, node.clock(), links, metrics,
-                heapBytes, partition -> BrokerClient.leaderIn(images.get(), partition),
+                heapBytes, partition -> BrokerClient.leaderIn(metadata.get(), partition),
                 SystemRandomness.INSTANCE);
         SchemaAccess schemas = new SchemaAccess(gateway, registry);
-        queues = new QueueRoutes(gateway, schemas, SystemRandomness.INSTANCE);
+        queues = new QueueRoutes(gateway, schemas, metadata, SystemRandomness.INSTANCE);
         routes = routes(new DescribeRoutes(gateway, node.clusterId().get()),
                 new WriteRoutes(gateway, schemas, node.clusterId().get(), heapBytes),
                 new ReadRoutes(gateway, schemas), queues, webhooks);

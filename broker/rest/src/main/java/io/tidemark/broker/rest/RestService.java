@@ -59,9 +59,9 @@ public final class RestService implements BrokerService {
         origins = context.config().get(RestKeys.HTTP_RECORDS_ALLOWED_ORIGINS);
         webhooks = WebhookSettings.parse(context.config().get(RestKeys.HTTP_WEBHOOKS),
                 context.config().get(RestKeys.HTTP_WEBHOOK_SECRETS));
-        factory = listener -> new RestApplication(node, listener, schemas, metrics,
+        factory = listener -> new RestApplication(node, listener, schemas, metrics, context.images(),
                 context.replicas().shards().size(),
-                heapBytes, context.images(), webhooks);
+                heapBytes, webhooks);
     }
 
     public RecordApplication records(HttpEndpoint endpoint) {

@@ -17,6 +17,7 @@ import io.tidemark.broker.registry.state.RegistryImages;
 import io.tidemark.broker.registry.state.RegistryRecord;
 import io.tidemark.broker.registry.state.SubjectVersion;
 import io.tidemark.broker.registry.validation.ValueSchemas;
+import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.rest.RestApplication.RestRoute;
 import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestCall;
@@ -31,6 +32,7 @@ import io.tidemark.broker.rest.schema.SchemaAccess;
 import io.tidemark.broker.rest.webhook.SignedWebhooks;
 import io.tidemark.broker.rest.write.WriteRoutes;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
@@ -136,7 +138,7 @@ final class SimulatedGateway {
                 registry.schemas);
         routes = RestApplication.routes(new DescribeRoutes(gateway, "cluster"),
                 new WriteRoutes(gateway, schemas, "cluster", HEAP_BYTES), new ReadRoutes(gateway, schemas),
-                new QueueRoutes(gateway, schemas, random), SignedWebhooks.NONE);
+                new QueueRoutes(gateway, schemas, new MetadataCache(NodeConfigs.of(), null), random), SignedWebhooks.NONE);
     }
 
     CompletableFuture<JsonAnswer> call(String target, String body) {

@@ -46,6 +46,8 @@ import io.tidemark.common.status.LossesPart;
 import io.tidemark.common.status.NodeCall;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
+import io.tidemark.common.status.RedriveRequest;
+import io.tidemark.common.status.RedriveResult;
 import io.tidemark.common.status.RemoteStoragePart;
 import io.tidemark.common.status.ScanRequest;
 import io.tidemark.common.status.SchedulesPart;
@@ -192,6 +194,24 @@ class EveryOperationAccessTest {
         assertThat(handled).containsExactly(arguments);
         assertThat(NodeCall.DISCONNECT.resultIn(response.get(CallPart.class))).contains(result);
         assertThat(audited).singleElement().asString().contains("loader");
+    }
+
+    @Test
+    void aRedriveNeedsReadOnTheGroupAndTheTopicAndIsAudited() {
+        given(NodeCall.response(RedriveResult.getDefaultInstance()).toBuilder());
+        RedriveRequest arguments = RedriveRequest.newBuilder().setGroup("billing").setTopic("orders")
+                .addOffsets(7).build();
+        NodeStatusRequest request = NodeCall.REDRIVE.request(arguments);
+        AccessRight onGroup = new AccessRight(AclOperation.READ, ResourceType.GROUP, "billing");
+        AccessRight onTopic = new AccessRight(AclOperation.READ, ResourceType.TOPIC, "orders");
+        assertThat(ask(request, onGroup).node().getMissingRight()).contains("orders");
+        assertThat(ask(request, onTopic).node().getMissingRight()).contains("billing");
+        assertThat(handled).isEmpty();
+
+        ask(request, onGroup, onTopic);
+
+        assertThat(handled).containsExactly(arguments);
+        assertThat(audited).singleElement().asString().contains("orders-0", "billing");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.tidemark.broker.node.RecordsNode.JSON;
 import static io.tidemark.broker.node.RecordsNode.ROOT;
 import static io.tidemark.broker.node.RecordsNode.texts;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.broker.net.Waits;
@@ -30,11 +31,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.ShareMemberDescription;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -43,6 +47,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -137,11 +143,111 @@ class QueuesOverHttpTest {
             node.admin.deleteRecords(Map.of(new TopicPartition("kept", 0), RecordsToDelete.beforeOffset(1)))
                     .all()
                     .get();
-            assertThat(BoundedRedrive.run(cluster, "kept", 10, true, SystemClock.INSTANCE).records()).isOne();
+            BoundedRedrive refused = BoundedRedrive.run(cluster, "kept", 10, true, false, SystemClock.INSTANCE);
+            assertThat(refused.records()).isZero();
+            assertThat(refused.needingAppend()).isOne();
+            assertThat(BoundedRedrive.run(cluster, "kept", 10, false, true, SystemClock.INSTANCE).report())
+                    .contains("would append 1", "every group and consumer");
+            assertThat(BoundedRedrive.run(cluster, "kept", 10, true, true, SystemClock.INSTANCE).records())
+                    .isOne();
             assertThat(texts(receive(ROOT, "kept", 1, PATIENT_MS).get().ok())).containsExactly("poison");
             Waits.until("the letter is handled",
                     () -> !explain(cluster, Subject.Kind.CLUSTER, "").contains(finding));
         }
+    }
+
+    @Test
+    void aRedriveReachesKafkasShareConsumerInOneGroupAndWritesNothing() throws Exception {
+        createQueue("one", 1, 30_000);
+        node.write("one", 0, "fine", "poison", "good");
+        List<String> receipts = receive(ROOT, "one", 3, PATIENT_MS).get().ok().findValuesAsText("receipt");
+        settle(ROOT, "one", "accept", receipts.get(0), receipts.get(2)).ok();
+        settleWith("one", "reject", receipts.get(1), "\"reason\":\"Kein Empfänger\"").ok();
+        Map<String, Object> settings = node.clientSettings();
+        settings.putAll(Map.of("group.id", "one", "fetch.max.wait.ms", 10));
+
+        try (ClusterClient cluster = ClusterClient.connect(node.clientSettings());
+                KafkaShareConsumer<String, String> consumer = new KafkaShareConsumer<>(settings,
+                        new StringDeserializer(), new StringDeserializer())) {
+            Waits.until("the letter is written",
+                    () -> explain(cluster, Subject.Kind.GROUP, "one").contains("Up to 1 dead letter"));
+            assertThat(redrive(cluster, "one").report()).contains("Offset rejected by client. Kein Empfänger",
+                    "No other group");
+            consumer.subscribe(List.of("one"));
+            List<String> consumed = new ArrayList<>();
+            while (consumed.isEmpty())
+                consumer.poll(Duration.ofMillis(100)).forEach(each -> consumed.add(each.value()));
+
+            assertThat(consumed).containsExactly("poison");
+            TopicPartition source = new TopicPartition("one", 0);
+            assertThat(node.admin.listOffsets(Map.of(source, OffsetSpec.latest())).partitionResult(source).get()
+                    .offset()).isEqualTo(3);
+            assertThat(groups()).contains("one").doesNotContain("one-redrive");
+            assertThatThrownBy(() -> node.admin.deleteConsumerGroups(List.of("one-redrive")).all().get())
+                    .hasCauseInstanceOf(PolicyViolationException.class);
+            assertThat(redrive(cluster, "one").records()).isZero();
+        }
+    }
+
+    @Test
+    void theProgressOfTheLastReleaseCountsAndIsHiddenUnlikeAConsumerWithSuchAName() throws Exception {
+        createQueue("old", 1, 30_000);
+        node.write("old", 0, "sent before", "due");
+        settle(ROOT, "old", "reject", receive(ROOT, "old", 2, PATIENT_MS).get().ok()
+                .findValuesAsText("receipt").toArray(String[]::new)).ok();
+        try (ClusterClient cluster = ClusterClient.connect(node.clientSettings())) {
+            Waits.until("the letters are written",
+                    () -> explain(cluster, Subject.Kind.GROUP, "old").contains("Up to 2 dead letters"));
+            Map<TopicPartition, OffsetAndMetadata> offsets = Map.of(
+                    new TopicPartition(AutomaticLetterTopic.of("old", "old").name(), 0),
+                    new OffsetAndMetadata(1));
+            node.admin.alterConsumerGroupOffsets("old-redrive", offsets).all().get();
+            node.admin.alterConsumerGroupOffsets("app-redrive", offsets).all().get();
+
+            assertThat(groups()).contains("app-redrive").doesNotContain("old-redrive");
+            node.admin.deleteConsumerGroups(List.of("app-redrive")).all().get();
+            assertThat(redrive(cluster, "old").records()).isOne();
+            assertThat(texts(receive(ROOT, "old", 5, PATIENT_MS).get().ok())).containsExactly("due");
+        }
+    }
+
+    @Test
+    void aReleaseTakesADelayAndWhatIsBeyondALimitIsRefusedWithoutEffect() throws Exception {
+        createQueue("noted", 1, 30_000);
+        node.write("noted", 0, "later");
+        String receipt = receive(ROOT, "noted", 1, PATIENT_MS).get().ok().findValue("receipt").asText();
+
+        settleWith("noted", "release", receipt, "\"delay_ms\":60001").assertFails(422,
+                "group.share.max.release.backoff.ms");
+        settleWith("noted", "release", receipt, "\"delay_ms\":-1").assertFails(422, "delay_ms");
+        settleWith("noted", "accept", receipt, "\"delay_ms\":1").assertFails(422, "is unexpected");
+        settleWith("noted", "reject", receipt, "\"reason\":\"" + "ä".repeat(501) + "\"").assertFails(422,
+                "1000 bytes");
+        settleWith("noted", "release", receipt, "\"delay_ms\":60000").ok();
+
+        node.write("noted", 0, "next");
+        assertThat(texts(receive(ROOT, "noted", 5, PATIENT_MS).get().ok())).containsExactly("next");
+        for (String key : List.of("share.release.backoff.ms", "share.release.backoff.max.ms"))
+            assertThatThrownBy(() -> configure("noted", key, "60001"))
+                    .hasCauseInstanceOf(InvalidConfigurationException.class)
+                    .hasMessageContaining("group.share.max.release.backoff.ms");
+        node.admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""),
+                List.of(new AlterConfigOp(new ConfigEntry("group.share.max.release.backoff.ms", "90000"),
+                        AlterConfigOp.OpType.SET)))).all().get();
+        configure("noted", "share.release.backoff.ms", "90000");
+    }
+
+    private static BoundedRedrive redrive(ClusterClient cluster, String group) throws CommandException {
+        return BoundedRedrive.run(cluster, group, 10, true, false, SystemClock.INSTANCE);
+    }
+
+    private List<String> groups() throws Exception {
+        return node.admin.listGroups().all().get().stream().map(GroupListing::groupId).toList();
+    }
+
+    private Answer settleWith(String group, String verb, String receipt, String field) {
+        return node.post(ROOT, "/queues/" + group + "/" + verb, JSON,
+                "{\"receipts\":[\"" + receipt + "\"]," + field + "}");
     }
 
     @Test

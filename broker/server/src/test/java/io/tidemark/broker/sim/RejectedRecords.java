@@ -150,7 +150,7 @@ final class RejectedRecords implements Workload {
             }
             TopicIdPartition id = partition.id();
             writer.write(new DeadLetters.GivenUp(new SharePartitionId(GROUP, id.topicId(), id.partition()),
-                    epoch, first, last, 1, true), () -> {
+                    epoch, first, last, 1, true, ""), () -> {
                         for (long offset = first; offset <= last; offset++)
                             of(archived, id).add(offset);
                     });

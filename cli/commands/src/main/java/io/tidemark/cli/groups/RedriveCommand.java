@@ -25,8 +25,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Sends dead letters back to where they came from. */
-@Command(name = "redrive", description = "Sends the dead letters of a share group back to their source topics, each once. "
+/** Delivers dead letters to their share group again. */
+@Command(name = "redrive", description = "Delivers the dead letters of a share group to that group again, each once, and to no other reader. "
         + "Without --yes it only shows what would be sent.", footer = {"", "Examples:",
             "  tidemark groups redrive packers --dry-run",
             "  tidemark groups redrive packers --topic orders --from 2h --yes"})
@@ -58,6 +58,9 @@ public final class RedriveCommand extends ConnectingCommand {
     @Option(names = "--dead-letter-topic", paramLabel = "TOPIC", description = "Where the dead letters are (default: all dead-letter topics of the group).")
     private @Nullable String lettersTopic;
 
+    @Option(names = "--append", description = "If a record cannot go to the group alone, as when retention has deleted it, append its copy to the topic. Every group and consumer gets that.")
+    private boolean mayAppend;
+
     @Option(names = "--yes", description = "Confirm sending them.")
     private boolean isSure;
 
@@ -71,6 +74,10 @@ public final class RedriveCommand extends ConnectingCommand {
     public Integer call() throws CommandException {
         if (max < 1)
             throw usageError("--max must be at least 1");
+        if (mayAppend && isSending()) {
+            err().println("Every group and consumer of a topic gets the records that are appended to it.");
+            err().flush();
+        }
         Clock clock = SystemClock.INSTANCE;
         RedriveReport report;
         try (ClusterClient clusterClient = options.connect();
@@ -78,7 +85,7 @@ public final class RedriveCommand extends ConnectingCommand {
             report = new RedriveReport(json ? new JsonLines(out()) : null, !isSending(), progress::update,
                     clock);
             RedriveRun run = new RedriveRun(clusterClient,
-                    new Wanted(group, new LetterFilter(topics, reason, key), max), from, to, isSending(),
+                    new Wanted(group, new LetterFilter(topics, reason, key), max, mayAppend), from, to, isSending(),
                     clock);
             try (GracefulShutdown _ = new GracefulShutdown(run::stop, STOP_TIMEOUT)) {
                 run.run(lettersTopics(clusterClient), report);
@@ -87,6 +94,9 @@ public final class RedriveCommand extends ConnectingCommand {
         if (!json)
             report.print(out());
         out().flush();
+        if (report.needingAppend() > 0)
+            err().println(ConsoleText.count(report.needingAppend(), "record") + " cannot go to this group alone."
+                    + " With --append, they go to every group and consumer of their topics.");
         return result(report);
     }
 

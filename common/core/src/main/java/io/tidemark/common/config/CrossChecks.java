@@ -37,7 +37,7 @@ record CrossChecks(ConfigValues values, List<String> problems) {
         NodeKeys.features().forEach(feature -> feature.orders().forEach(this::checkOrder));
         NodeKeys.features().forEach(feature -> feature.problem(values).ifPresent(problems::add));
         List<ConfigKey<?>> ofGroups = DynamicConfigKeys.GROUP.all();
-        ofGroups.forEach(key -> key.limits().ifPresent(limits -> checkLimits(nodeKey(key), limits)));
+        ofGroups.forEach(key -> key.limits().ifPresent(limits -> checkLimits(key, limits)));
         ofGroups.forEach(key -> key.below().ifPresent(high -> checkBelow(nodeKey(key), nodeKey(high))));
         checkBrokerHeartbeat();
         checkRequestMemory();
@@ -62,8 +62,9 @@ record CrossChecks(ConfigValues values, List<String> problems) {
         return (ConfigKey<Integer>) ofGroup.synonym().orElseThrow();
     }
 
-    private void checkLimits(ConfigKey<Integer> key, ConfigKey.Limits limits) {
+    private void checkLimits(ConfigKey<?> ofGroup, ConfigKey.Limits limits) {
         limits.min().ifPresent(min -> {
+            ConfigKey<Integer> key = nodeKey(ofGroup);
             checkOrder(new Order(min, key));
             checkOrder(new Order(key, limits.max()));
         });

@@ -19,6 +19,10 @@ public record NodeCall<Q extends Message, R extends Message>(String name, Parser
     public static final NodeCall<DisconnectRequest, DisconnectResult> DISCONNECT = new NodeCall<>(
             "disconnect", DisconnectRequest.parser(), DisconnectResult.parser());
 
+    /** Delivers records again to the one share group that has given them up. */
+    public static final NodeCall<RedriveRequest, RedriveResult> REDRIVE = new NodeCall<>("redrive",
+            RedriveRequest.parser(), RedriveResult.parser());
+
     public NodeStatusRequest request(Q value) {
         return NodeStatusRequest.newBuilder()
                 .setCall(CallRequest.newBuilder().setName(name).setArguments(value.toByteString())).build();

@@ -47,7 +47,7 @@ public final class GroupChangePages {
 
     public record DeleteGroupForm(String name, int members, int partitions) implements View {}
 
-    public record DeadLetterForm(String name, BoundedRedrive redrive, boolean isSent) implements View {}
+    public record DeadLetterForm(String name, BoundedRedrive redrive, boolean isSent, boolean mayAppend) implements View {}
 
     private GroupChangePages() {}
 
@@ -145,12 +145,14 @@ public final class GroupChangePages {
 
     private static PageResult redrive(Visit visit, boolean isSending) throws CommandException {
         String name = visit.require("name");
+        boolean mayAppend = visit.flag("append");
         if (isSending) {
             visit.requireConfirmation(name);
-            visit.audit("asks to redrive the dead letters of group " + name);
+            visit.audit("asks to redrive the dead letters of group " + name
+                    + (mayAppend ? ", and to append where necessary" : ""));
         }
         BoundedRedrive redrive = BoundedRedrive.run(visit.cluster(), name,
-                visit.number("max", 1, MAX_LETTERS).orElse((long) MAX_LETTERS), isSending, visit.clock());
-        return new FullPage(MenuItem.GROUPS, "Dead letters", new DeadLetterForm(name, redrive, isSending));
+                visit.number("max", 1, MAX_LETTERS).orElse((long) MAX_LETTERS), isSending, mayAppend, visit.clock());
+        return new FullPage(MenuItem.GROUPS, "Dead letters", new DeadLetterForm(name, redrive, isSending, mayAppend));
     }
 }

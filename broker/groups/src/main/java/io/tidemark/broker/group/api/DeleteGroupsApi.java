@@ -63,6 +63,11 @@ public record DeleteGroupsApi(GroupCoordinators groups)
 
     private static DeletableGroupResult result(String groupId, Errors error) {
         return new DeletableGroupResult().setGroupId(groupId).setErrorCode(error.code())
-                .setErrorMessage(error == Errors.NONE ? null : error.message());
+                .setErrorMessage(switch (error) {
+                    case NONE -> null;
+                    case POLICY_VIOLATION -> "This is no consumer group: it records which dead letters"
+                            + " were sent back, and goes with their topics.";
+                    default -> error.message();
+                });
     }
 }

@@ -7,6 +7,7 @@ import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.common.id.RedriveGroup;
 import java.util.List;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ListGroupsRequestData;
@@ -17,7 +18,7 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * ListGroups (key 16), versions 0 to 5: the groups that this broker coordinates; a client queries all brokers. The
- * filters for states and types ignore case.
+ * filters for states and types ignore case. A {@link RedriveGroup} is listed only on request, as for a mirror.
  */
 public record ListGroupsApi(GroupCoordinators groups)
         implements
@@ -50,7 +51,9 @@ public record ListGroupsApi(GroupCoordinators groups)
     @Override
     public void handle(ApiRequest<ListGroupsRequestData> request,
             Responder<ListGroupsResponseData> responder) {
-        groups.list(each -> matches(each, request.body()), (listed, error) -> responder
+        boolean withRedrives = request.body().unknownTaggedFields().stream()
+                .anyMatch(each -> each.tag() == RedriveGroup.LIST_TAG);
+        groups.list(withRedrives, each -> matches(each, request.body()), (listed, error) -> responder
                 .respond(new ListGroupsResponseData().setErrorCode(error.code()).setGroups(listed)));
     }
 

@@ -1,9 +1,10 @@
 package io.tidemark.broker.group.lag;
 
 import io.tidemark.broker.group.committed.CommittedOffset;
+import io.tidemark.broker.group.offset.RedriveProgress;
 import io.tidemark.broker.group.state.GroupsState;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
-import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.metrics.MetricFamily;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -64,15 +65,15 @@ final class CommittedOffsets {
 
     private static final Topic NONE = new Topic(Uuid.ZERO_UUID, "", 0);
 
-    private final TopicsImage images;
+    private final ClusterImage cluster;
     private final Map<String, Topic> topics = new HashMap<>();
     private final List<GroupsState> states;
     /** How many more offsets can have a series of their own. */
     private int seriesLeft = MetricFamily.MAX_SERIES;
 
     /** @param states the groups of the coordinators */
-    CommittedOffsets(List<GroupsState> states, TopicsImage images) {
-        this.images = images;
+    CommittedOffsets(List<GroupsState> states, ClusterImage cluster) {
+        this.cluster = cluster;
         this.states = states;
         forEachGroup(group -> group.positions().forEach(this::note));
     }
@@ -101,7 +102,7 @@ final class CommittedOffsets {
     }
 
     private Topic topic(String name) {
-        TopicImage image = images.topic(name);
+        TopicImage image = cluster.topics().topic(name);
         return image == null ? NONE
                 : new Topic(image.id(), image.name(), image.partitions().size());
     }
@@ -111,6 +112,8 @@ final class CommittedOffsets {
         long read = 0;
         for (GroupsState state : states) {
             for (String groupId : state.groupIds()) {
+                if (RedriveProgress.isGroup(groupId, state, cluster))
+                    continue;
                 Map<TopicPartition, CommittedOffset> offsets = read < MAX_OFFSETS ? state.offsets(groupId)
                         : Map.of();
                 read += offsets.size();

@@ -60,7 +60,7 @@ public final class GroupLag implements MetricSource {
     @Override
     public void addTo(MetricPage page) throws InterruptedException {
         ClusterImage image = images.get();
-        CommittedOffsets committed = new CommittedOffsets(states(), image.topics());
+        CommittedOffsets committed = new CommittedOffsets(states(), image);
         ReplicaEnds local = new ReplicaEnds(images.brokerId(), image.topics(), readings.take());
         setEnds(committed.partitions(), local, image);
         GroupSeries series = new GroupSeries(page, clock.wallMs());

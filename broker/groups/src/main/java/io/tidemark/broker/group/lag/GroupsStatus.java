@@ -4,6 +4,7 @@ import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.group.lag.ShardRecordSearch.Search;
+import io.tidemark.broker.group.offset.RedriveProgress;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredShareGroup;
 import io.tidemark.broker.operation.NodeOperation;
@@ -14,6 +15,7 @@ import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.status.GroupsPart;
 import io.tidemark.common.status.GroupsRequest;
@@ -103,8 +105,9 @@ public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
     }
 
     private Stream<String> readers(GroupsState state, String topic) {
-        TopicImage known = broker.images().get().topics().topic(topic);
-        return state.groupIds().stream().filter(id -> {
+        ClusterImage image = broker.images().get();
+        TopicImage known = image.topics().topic(topic);
+        return state.groupIds().stream().filter(id -> !RedriveProgress.isGroup(id, state, image)).filter(id -> {
             StoredShareGroup share = state.shareGroup(id);
             return share == null ? state.offsets(id).ofTopics(topic::equals).iterator().hasNext()
                     : known != null && share.states().names().containsKey(known.id());

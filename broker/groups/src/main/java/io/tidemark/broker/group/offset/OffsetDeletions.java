@@ -8,11 +8,13 @@ import io.tidemark.broker.group.state.GroupMembers;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredGroup;
+import io.tidemark.common.metadata.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
@@ -31,10 +33,12 @@ public final class OffsetDeletions {
     private static final String CONSUMERS = "consumer";
 
     private final GroupMembers members;
+    private final Supplier<ClusterImage> images;
     private final ObsoleteOffsets obsolete = new ObsoleteOffsets();
 
-    OffsetDeletions(GroupMembers members) {
+    OffsetDeletions(GroupMembers members, Supplier<ClusterImage> images) {
         this.members = members;
+        this.images = images;
     }
 
     /** Deletes offsets of topics that no member subscribes to (KIP-496). */
@@ -100,12 +104,16 @@ public final class OffsetDeletions {
         return response;
     }
 
-    /** Deletes a group without members, with its offsets. */
+    /** Deletes a group without members, with its offsets except {@link RedriveProgress}. */
     public void deleteGroup(String groupId, Consumer<Errors> callback,
             CoordinatorStep<GroupsState, GroupRecord> step) {
         GroupsState state = step.newest();
         if (members.hasMembers(groupId)) {
             callback.accept(Errors.NON_EMPTY_GROUP);
+            return;
+        }
+        if (RedriveProgress.isGroup(groupId, state, images.get())) {
+            callback.accept(Errors.POLICY_VIOLATION);
             return;
         }
         List<GroupRecord> records = tombstones(groupId, state);
@@ -124,10 +132,18 @@ public final class OffsetDeletions {
     /**
      * The group's own tombstone comes last: after a crash half way the group still exists, and can be deleted again.
      */
-    private static List<GroupRecord> tombstones(String groupId, GroupsState state) {
+    private List<GroupRecord> tombstones(String groupId, GroupsState state) {
         Set<TopicPartition> partitions = new TreeSet<>(OffsetTable.BY_NAME);
-        state.offsets(groupId).forEach((partition, _) -> partitions.add(partition));
-        partitions.addAll(state.pendingOffsets(groupId).keySet());
+        state.pendingOffsets(groupId).forEach((partition, pending) -> {
+            if (!RedriveProgress.isOffset(groupId, partition, pending.getLast().offset(), images.get()))
+                partitions.add(partition);
+        });
+        state.offsets(groupId).forEach((partition, offset) -> {
+            if (RedriveProgress.isOffset(groupId, partition, offset, images.get()))
+                partitions.remove(partition);
+            else
+                partitions.add(partition);
+        });
         List<GroupRecord> records = new ArrayList<>(partitions.size() + 1);
         for (TopicPartition partition : partitions)
             records.add(new GroupRecord.OffsetDeleted(groupId, partition));

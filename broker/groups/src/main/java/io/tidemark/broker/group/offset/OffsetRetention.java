@@ -6,11 +6,13 @@ import io.tidemark.broker.group.state.GroupKind;
 import io.tidemark.broker.group.state.GroupMembers;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
+import io.tidemark.common.metadata.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
@@ -27,7 +29,7 @@ import org.apache.kafka.common.Uuid;
  * too.
  *
  * <p>Nor does it expire while its topic is mirrored: the source may be gone, with the only other copy. Nor while its topic is
- * deleted and kept, or while recovered metadata is unconfirmed.
+ * deleted and kept, or while recovered metadata is unconfirmed. {@link RedriveProgress} never expires.
  *
  * <p>Old clients could set the expiration with the commit.
  */
@@ -37,11 +39,14 @@ final class OffsetRetention implements RecordExpiry.Selection<GroupsState, Group
     private final long retentionMs;
     private final GroupMembers members;
     private final Predicate<Uuid> isExempt;
+    private final Supplier<ClusterImage> images;
 
-    OffsetRetention(long retentionMs, GroupMembers members, Predicate<Uuid> isExempt) {
+    OffsetRetention(long retentionMs, GroupMembers members, Predicate<Uuid> isExempt,
+            Supplier<ClusterImage> images) {
         this.retentionMs = retentionMs;
         this.members = members;
         this.isExempt = isExempt;
+        this.images = images;
     }
 
     @Override
@@ -71,6 +76,7 @@ final class OffsetRetention implements RecordExpiry.Selection<GroupsState, Group
                 return tombstones;
             if (isExpired(entry.getValue(), emptySinceMs, nowMs)
                     && !isExempt.test(entry.getValue().topicId())
+                    && !RedriveProgress.isOffset(groupId, entry.getKey(), entry.getValue(), images.get())
                     && !state.pendingOffsets(groupId).containsKey(entry.getKey())
                     && !(isInUse && members.isSubscribed(groupId, entry.getKey().topic())))
                 tombstones.add(new GroupRecord.OffsetDeleted(groupId, entry.getKey()));

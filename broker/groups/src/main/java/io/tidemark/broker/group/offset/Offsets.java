@@ -40,13 +40,13 @@ public final class Offsets {
         this.members = members;
         this.commits = new OffsetCommits(settings.offsetMetadataMaxBytes(), members, budgets, isMirrored,
                 images);
-        this.deletions = new OffsetDeletions(members);
+        this.deletions = new OffsetDeletions(members, images);
         this.newPartitions = new NewPartitionOffsets(members, budgets, images);
         Predicate<Uuid> isExempt = isMirrored
                 .or(id -> images.get().deletions().isKept(id) || QuorumRecovery.isUnconfirmed(images.get()));
-        this.minimumRetention = new OffsetRetention(IdleGroups.MIN_IDLE_MS, members, isExempt);
+        this.minimumRetention = new OffsetRetention(IdleGroups.MIN_IDLE_MS, members, isExempt, images);
         this.expiry = new RecordExpiry<>(settings.offsetsRetentionCheckIntervalMs(),
-                new OffsetRetention(settings.offsetsRetentionMs(), members, isExempt));
+                new OffsetRetention(settings.offsetsRetentionMs(), members, isExempt, images));
     }
 
     public OffsetCommits commits() {

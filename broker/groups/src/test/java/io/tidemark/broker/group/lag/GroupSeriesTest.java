@@ -63,7 +63,7 @@ class GroupSeriesTest {
                         new GroupRecord.GroupStored("billing",
                                 new StoredGroup("consumer", 1, null, null, 0, List.of())))),
                 image(Events.topic(ORDERS, "orders"), Events.created(Events.partition(ORDERS, 0, 1, 2)),
-                        Events.created(Events.partition(ORDERS, 1, 1, 2))).topics());
+                        Events.created(Events.partition(ORDERS, 1, 1, 2))));
         for (PartitionOffsets each : groups.partitions())
             each.setEnds(new PartitionEnds(each.partition(), 0, 100, 100));
         GroupSeries series = new GroupSeries(page, NOW_MS);
@@ -102,7 +102,7 @@ class GroupSeriesTest {
                         committed("h", "orders", 0, 4, Uuid.ZERO_UUID),
                         committed("h", "orders", 5, 5, ORDERS))),
                 image(Events.topic(ORDERS, "orders"), Events.created(Events.partition(ORDERS, 0, 1)),
-                        Events.created(Events.partition(ORDERS, 1, 1))).topics());
+                        Events.created(Events.partition(ORDERS, 1, 1))));
 
         assertThat(groups.partitions()).extracting(PartitionOffsets::number, PartitionOffsets::offsets)
                 .containsExactly(tuple("0", new TreeSet<>(List.of(4L))),
@@ -119,8 +119,7 @@ class GroupSeriesTest {
         int read = CommittedOffsets.MAX_OFFSETS / 1_000;
         List<Integer> sizes = new ArrayList<>();
         new CommittedOffsets(Collections.nCopies(read + 1, state),
-                image(Events.topic(ORDERS, "orders"), Events.created(Events.partition(ORDERS, 0, 1)))
-                        .topics())
+                image(Events.topic(ORDERS, "orders"), Events.created(Events.partition(ORDERS, 0, 1))))
                 .forEachGroup(each -> sizes.add(each.positions().size()));
         assertThat(sizes.subList(read - 1, sizes.size())).containsExactly(1, 0);
     }

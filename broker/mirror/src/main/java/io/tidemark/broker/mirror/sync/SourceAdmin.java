@@ -6,6 +6,7 @@ import io.tidemark.broker.mirror.client.SourceBroker;
 import io.tidemark.broker.mirror.port.ResultWaiter;
 import io.tidemark.broker.mirror.port.SourceConnector;
 import io.tidemark.broker.mirror.port.SyncFailure;
+import io.tidemark.common.id.RedriveGroup;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.port.Shard;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
@@ -100,8 +102,13 @@ final class SourceAdmin implements AutoCloseable {
             return waiter.await(send(request, response::cast));
         }
 
+        /** Includes the progress of redrives, if the version has tagged fields to ask for it. */
         List<ListedGroup> listGroups() {
-            ListGroupsResponseData listed = call(new ListGroupsRequestData(), ListGroupsResponseData.class);
+            ListGroupsRequestData request = new ListGroupsRequestData();
+            if (supports(ApiKeys.LIST_GROUPS)
+                    && ApiKeys.LIST_GROUPS.requestHeaderVersion(version(ApiKeys.LIST_GROUPS)) > 1)
+                request.unknownTaggedFields().add(new RawTaggedField(RedriveGroup.LIST_TAG, new byte[0]));
+            ListGroupsResponseData listed = call(request, ListGroupsResponseData.class);
             SyncFailure.requireSuccess(listed.errorCode(), "groups", "Describe");
             return listed.groups();
         }

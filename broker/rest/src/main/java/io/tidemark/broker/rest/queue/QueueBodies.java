@@ -3,7 +3,10 @@ package io.tidemark.broker.rest.queue;
 import io.tidemark.broker.rest.call.JsonBody;
 import io.tidemark.broker.rest.read.ReadOptions;
 import io.tidemark.broker.rest.read.ShownFormat;
+import io.tidemark.broker.share.partition.AcknowledgeType;
+import io.tidemark.broker.share.partition.ConsumerNote;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** Reads the bodies of the routes for queues. */
 final class QueueBodies {
@@ -11,6 +14,8 @@ final class QueueBodies {
     private static final int MAX_RECEIPTS = 1_000;
 
     record ReceiveRequest(String topic, ReadOptions options) {}
+
+    record SettleBody(List<Receipt> receipts, ConsumerNote note) {}
 
     private QueueBodies() {}
 
@@ -42,18 +47,26 @@ final class QueueBodies {
         return new ReceiveRequest(topic, new ReadOptions(maxRecords, maxBytes, timeoutMs, keys, values));
     }
 
-    static List<Receipt> receipts(byte[] body, String group) {
+    static SettleBody settle(byte[] body, String group, AcknowledgeType type) {
         return JsonBody.readOne(body, json -> {
             List<Receipt> receipts = null;
+            OptionalInt delayMs = OptionalInt.empty();
+            String reason = "";
             while (json.nextField()) {
-                if (!json.fieldName().equals("receipts") || receipts != null)
-                    throw json.invalid("is unexpected; the body has only one array 'receipts'");
-                receipts = json.array(MAX_RECEIPTS, each -> Receipt.decode(each.text(), group)
-                        .orElseThrow(() -> each.invalid("is not a receipt of this group")));
+                if (json.fieldName().equals("receipts") && receipts == null)
+                    receipts = json.array(MAX_RECEIPTS, each -> Receipt.decode(each.text(), group)
+                            .orElseThrow(() -> each.invalid("is not a receipt of this group")));
+                else if (json.fieldName().equals("delay_ms") && type == AcknowledgeType.RELEASE)
+                    delayMs = OptionalInt.of(json.number(0, Integer.MAX_VALUE));
+                else if (json.fieldName().equals("reason") && type == AcknowledgeType.REJECT)
+                    reason = json.text();
+                else
+                    throw json.invalid("is unexpected; the body has only one array 'receipts',"
+                            + " with 'delay_ms' for a release or 'reason' for a rejection");
             }
             if (receipts == null)
                 throw json.invalid("needs an array 'receipts'");
-            return receipts;
+            return new SettleBody(receipts, new ConsumerNote(delayMs, reason));
         });
     }
 }

@@ -3,6 +3,7 @@ package io.tidemark.broker.rest.queue;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.tidemark.broker.http.HttpReply;
+import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestCall;
 import io.tidemark.broker.rest.call.RestError;
@@ -12,7 +13,10 @@ import io.tidemark.broker.rest.client.TopicQuery;
 import io.tidemark.broker.rest.read.FetchedRecord;
 import io.tidemark.broker.rest.read.RecordRenderer;
 import io.tidemark.broker.rest.schema.SchemaAccess;
+import io.tidemark.broker.share.ShareKeys;
 import io.tidemark.broker.share.partition.AcknowledgeType;
+import io.tidemark.broker.share.partition.ConsumerNote;
+import io.tidemark.common.metadata.image.NodeRevision;
 import io.tidemark.common.port.Randomness;
 import java.util.List;
 import java.util.Objects;
@@ -25,12 +29,14 @@ public final class QueueRoutes {
 
     private final Gateway gateway;
     private final SchemaAccess schemas;
+    private final MetadataCache metadata;
     private final QueueReceivers receivers;
 
     /** The randomness makes the ids of locks, on the event loop. */
-    public QueueRoutes(Gateway gateway, SchemaAccess schemas, Randomness randomness) {
+    public QueueRoutes(Gateway gateway, SchemaAccess schemas, MetadataCache metadata, Randomness randomness) {
         this.gateway = gateway;
         this.schemas = schemas;
+        this.metadata = metadata;
         receivers = new QueueReceivers(gateway, randomness);
     }
 
@@ -104,14 +110,28 @@ public final class QueueRoutes {
     }
 
     private Settlement settlement(RestCall call, AcknowledgeType type) {
-        return new Settlement(gateway, receivers, call.user(), group(call), type);
+        return new Settlement(gateway, receivers, call.user(), group(call), type, ConsumerNote.NONE);
     }
 
     public CompletableFuture<HttpReply> settle(RestCall call, AcknowledgeType type) {
-        List<Receipt> receipts = QueueBodies.receipts(call.jsonBody(), group(call));
-        Settlement settlement = settlement(call, type);
+        QueueBodies.SettleBody body = QueueBodies.settle(call.jsonBody(), group(call), type);
+        if (!body.note().equals(ConsumerNote.NONE))
+            check(body.note());
+        List<Receipt> receipts = body.receipts();
+        Settlement settlement = new Settlement(gateway, receivers, call.user(), group(call), type,
+                body.note());
         return settlement.run(receipts).thenApplyAsync(_ -> reply(settlement, receipts, type),
                 gateway.workers());
+    }
+
+    /** Refuses a note before any receipt has an effect. An earlier release would ignore it. */
+    private void check(ConsumerNote note) {
+        Optional<String> problem = note.problem(
+                metadata.settings().broker().currentValue(ShareKeys.GROUP_SHARE_MAX_RELEASE_BACKOFF_MS));
+        if (problem.isPresent())
+            throw RestError.invalid(problem.get());
+        if (metadata.get().smallestRevision() < NodeRevision.WITH_REDRIVE_AND_NOTES)
+            throw RestError.unsupported("delay_ms and reason work once all nodes are upgraded.");
     }
 
     private HttpReply reply(Settlement settlement, List<Receipt> receipts, AcknowledgeType type) {

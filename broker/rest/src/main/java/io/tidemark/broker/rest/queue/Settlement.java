@@ -7,6 +7,7 @@ import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.rest.client.TopicQuery;
 import io.tidemark.broker.rest.client.TopicRoute;
 import io.tidemark.broker.share.partition.AcknowledgeType;
+import io.tidemark.broker.share.partition.ConsumerNote;
 import io.tidemark.common.status.Delegation;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
@@ -43,17 +44,19 @@ final class Settlement {
     private final Delegation user;
     private final String group;
     private final AcknowledgeType type;
+    private final ConsumerNote note;
     /** The latest error of each receipt that has one. */
     private final Map<Receipt, RestError> errors = new HashMap<>();
     private int lockMs;
 
     Settlement(Gateway gateway, QueueReceivers receivers, Delegation user, String group,
-            AcknowledgeType type) {
+            AcknowledgeType type, ConsumerNote note) {
         this.gateway = gateway;
         this.receivers = receivers;
         this.user = user;
         this.group = group;
         this.type = type;
+        this.note = note;
     }
 
     /** Returns why a receipt has failed; null if it has had its effect. */
@@ -123,7 +126,9 @@ final class Settlement {
     private NodeStatusBody request(TopicRoute route, List<Receipt> receipts) {
         SettleRequest.Builder request = SettleRequest.newBuilder().setGroup(group).setTopic(route.name())
                 .setTopicIdHigh(route.id().getMostSignificantBits())
-                .setTopicIdLow(route.id().getLeastSignificantBits()).setAcknowledgeType(type.name());
+                .setTopicIdLow(route.id().getLeastSignificantBits()).setAcknowledgeType(type.name())
+                .setReason(note.reason());
+        note.delayMs().ifPresent(request::setDelayMs);
         receipts.forEach(each -> request.addRecordsBuilder().setPartition(each.partition())
                 .setOffset(each.offset()).setLockId(each.lockId()));
         return new NodeStatusBody(List.of(NodeStatusRequest.newBuilder().setSettle(request).build()));

@@ -3,8 +3,8 @@ package io.tidemark.broker.share.api;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.ShareStateStore.ReadResult;
+import io.tidemark.broker.share.state.BatchFields;
 import io.tidemark.broker.share.state.EpochField;
-import io.tidemark.broker.share.state.RetryTime;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.broker.share.state.StateRequest;
 import java.util.List;
@@ -68,10 +68,11 @@ final class ReadShareGroupStateApi
                         .setErrorMessage("The response is too large to include it.");
             case ReadResult.Found(ShareState state) -> {
                 batches.addAndGet(state.batches().size());
+                EpochField.REDRIVE_STEP.add(state.redriveStep(), result);
                 EpochField.WRITER.add(state.writerEpoch(), result).setStateEpoch(state.stateEpoch())
                         .setStartOffset(state.startOffset())
                         .setStateBatches(state.batches().stream()
-                                .map(each -> RetryTime.add(each.retryAtMs(),
+                                .map(each -> BatchFields.add(each,
                                         new StateBatch().setFirstOffset(each.firstOffset())
                                                 .setLastOffset(each.lastOffset())
                                                 .setDeliveryState(each.state().id())

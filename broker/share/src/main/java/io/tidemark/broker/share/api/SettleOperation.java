@@ -7,6 +7,7 @@ import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.partition.AcknowledgeType;
+import io.tidemark.broker.share.partition.ConsumerNote;
 import io.tidemark.broker.share.partition.SharePartitions;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.status.LockedRecord;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -66,7 +68,11 @@ record SettleOperation(SharePartitions partitions) {
         TopicIdPartition found = partitions.find(id);
         AcknowledgeType type = Stream.of(AcknowledgeType.values())
                 .filter(each -> each.name().equals(request.getAcknowledgeType())).findFirst().orElse(null);
-        if (type == null)
+        ConsumerNote note = new ConsumerNote(
+                request.hasDelayMs() ? OptionalInt.of(request.getDelayMs()) : OptionalInt.empty(),
+                request.getReason());
+        if (type == null || (!note.equals(ConsumerNote.NONE)
+                && note.problem(partitions.longestDelayMs(request.getGroup())).isPresent()))
             done.accept(_ -> Errors.INVALID_REQUEST);
         // The rights were checked for the name.
         else if (found == null || !found.topic().equals(request.getTopic()))
@@ -75,7 +81,7 @@ record SettleOperation(SharePartitions partitions) {
             done.accept(_ -> Errors.NOT_LEADER_OR_FOLLOWER);
         else
             partitions.dispatch(found,
-                    on -> on.acknowledgeDetached(request.getGroup(), owner, found, type, offsets, done),
+                    on -> on.acknowledgeDetached(request.getGroup(), owner, found, type, note, offsets, done),
                     () -> done.accept(_ -> Errors.REQUEST_TIMED_OUT));
     }
 

@@ -105,6 +105,7 @@ public final class ShareService implements BrokerService {
     @Override
     public List<NodeOperation<?>> operations() {
         return List.of(new ShareGroupStatuses(partitions, deadLetters).operation(),
-                new SettleOperation(partitions).operation());
+                new SettleOperation(partitions).operation(),
+                new RedriveOperation(partitions, context.images()).operation());
     }
 }

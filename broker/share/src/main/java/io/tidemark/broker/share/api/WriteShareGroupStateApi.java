@@ -4,7 +4,8 @@ import io.tidemark.broker.share.DeliveryState;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
-import io.tidemark.broker.share.state.RetryTime;
+import io.tidemark.broker.share.state.BatchFields;
+import io.tidemark.broker.share.state.EpochField;
 import io.tidemark.broker.share.state.ShareCoordinators;
 import io.tidemark.broker.share.state.StartRewind;
 import io.tidemark.broker.share.state.StateRequest;
@@ -57,11 +58,10 @@ final class WriteShareGroupStateApi
         return new StateUpdate(data.stateEpoch(), data.leaderEpoch(), data.startOffset(),
                 data.deliveryCompleteCount(),
                 data.stateBatches().stream()
-                        .map(each -> new StateBatch(each.firstOffset(), each.lastOffset(),
-                                DeliveryState.of(each.deliveryState()), each.deliveryCount(),
-                                RetryTime.read(each)))
+                        .map(each -> BatchFields.read(each.firstOffset(), each.lastOffset(),
+                                each.deliveryState(), each.deliveryCount(), each.unknownTaggedFields()))
                         .toList(),
-                StartRewind.read(data));
+                StartRewind.read(data), EpochField.REDRIVE_STEP.read(data));
     }
 
     private static @Nullable String problem(PartitionData data) {

@@ -18,6 +18,9 @@ final class PendingLetters {
     private static final String DELIVERY_COUNT = PREFIX + "delivery.count";
     private static final String MESSAGE = PREFIX + "message";
 
+    /** The text of the consumer, which Kafka's letters lack. */
+    private static final String REASON = PREFIX + "reason";
+
     /** Kafka's sentences, which programs may compare. */
     private static final String REJECTED = "Offset rejected by client.";
     private static final String DELIVERED_TOO_OFTEN = "Offset delivery count exceeded the threshold.";
@@ -78,6 +81,8 @@ final class PendingLetters {
                 header(OFFSET, Long.toString(offset)), header(GROUP, groupId()),
                 header(DELIVERY_COUNT, Integer.toString(records.deliveryCount())),
                 header(MESSAGE, records.isRejected() ? REJECTED : DELIVERED_TOO_OFTEN));
+        if (!records.reason().isEmpty())
+            added = Stream.concat(added, Stream.of(header(REASON, records.reason())));
         Stream<Header> copied = content.headers().stream().filter(each -> !each.key().startsWith(PREFIX));
         return new SimpleRecord(timestampMs, content.key(), content.value(),
                 Stream.concat(copied, added).toArray(Header[]::new));

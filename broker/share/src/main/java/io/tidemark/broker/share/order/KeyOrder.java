@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,8 +77,38 @@ public final class KeyOrder {
         return isDraining && !byHash.isEmpty();
     }
 
-    /** Adds a record whose offset is higher than all before. */
+    /** Returns an order with only some of the first records. They stay first, whichever offsets are added. */
+    public KeyOrder keeping(LongPredicate isKept) {
+        KeyOrder kept = new KeyOrder();
+        kept.hasUnknownKeys = hasUnknownKeys;
+        for (KeyQueue each : byFirst) {
+            if (isKept.test(each.first))
+                kept.addQueue(each.hash, each.first, each.firstSinceMs);
+        }
+        return kept;
+    }
+
+    /** Returns the first record of each queue. */
+    public LongStream firsts() {
+        return byFirst.stream().mapToLong(each -> each.first);
+    }
+
+    /** Whether a record is the first of its queue. */
+    public boolean isFirst(long offset) {
+        KeyQueue queue = byFirst.floor(offset);
+        return queue != null && queue.first == offset;
+    }
+
+    private void addQueue(long hash, long first, long nowMs) {
+        KeyQueue queue = new KeyQueue(hash);
+        byHash.put(hash, queue);
+        setFirst(queue, first, nowMs);
+    }
+
+    /** Adds a record whose offset is higher than all that were added before. It may be one that was kept. */
     public Place add(DecodedRecords from, DecodedRecords.Entry record, long nowMs) {
+        if (isFirst(record.offset()))
+            return Place.FIRST;
         boolean isUnknown = record.hash() == DecodedRecords.UNKNOWN_KEY;
         isDraining = isUnknown != hasUnknownKeys && !byHash.isEmpty();
         if (isDraining)
@@ -84,9 +116,7 @@ public final class KeyOrder {
         hasUnknownKeys = isUnknown;
         KeyQueue queue = byHash.get(record.hash());
         if (queue == null) {
-            queue = new KeyQueue(record.hash());
-            byHash.put(record.hash(), queue);
-            setFirst(queue, record.offset(), nowMs);
+            addQueue(record.hash(), record.offset(), nowMs);
             return Place.FIRST;
         }
         if (queue.waiting == null) {

@@ -5,4 +5,8 @@ package io.tidemark.broker.share.partition;
  *
  * @param last inclusive
  */
-public record Acknowledgement(long first, long last, AcknowledgeType type) {}
+public record Acknowledgement(long first, long last, AcknowledgeType type, ConsumerNote note) {
+    public Acknowledgement(long first, long last, AcknowledgeType type) {
+        this(first, last, type, ConsumerNote.NONE);
+    }
+}

@@ -6,6 +6,7 @@ import io.tidemark.broker.share.StateUpdate;
 import io.tidemark.broker.share.order.BlockedKey;
 import io.tidemark.broker.share.order.OffsetMap;
 import io.tidemark.broker.share.partition.InFlightSummary.KeyWait;
+import io.tidemark.broker.share.partition.RecordCondition.Cause;
 import io.tidemark.broker.share.partition.RecordCondition.Phase;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
@@ -15,6 +16,7 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.OptionalLong;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -37,6 +39,9 @@ final class InFlightRecords {
     /** Beyond so many runs, it no longer notes how records were decided, so that decided neighbours are one run. */
     static final int MAX_DETAILED_RUNS = 1_000;
 
+    /** While the reasons of rejected records take more than this, further ones are not stored: the state has no room. */
+    static final int MAX_STORED_REASON_BYTES = 64 << 10;
+
     private final RecordRuns runs = new RecordRuns();
     private final Clock clock;
     private final Randomness randomness;
@@ -53,11 +58,18 @@ final class InFlightRecords {
     /** Whether the start offset has gone back since the last update. */
     private boolean isRewound;
 
+    /** The log has no records below this offset. Those that a consumer holds, or has given up, are still in flight. */
+    private long logStartOffset;
+
+    /** See {@link ShareState#redriveStep}. */
+    private int redriveStep;
+
     InFlightRecords(ShareState state, DeliveryRules rules, SharePartition.Ports ports) {
         clock = ports.clock();
         randomness = ports.randomness();
         startOffset = state.startOffset();
         endOffset = startOffset;
+        redriveStep = state.redriveStep();
         state.batches().forEach(each -> load(each, rules));
         advanceStart();
         admission = new RecordAdmission(this, runs, ports.budget());
@@ -72,7 +84,7 @@ final class InFlightRecords {
         RecordCondition condition = RecordCondition.of(stored, rules.deliveryLimit());
         if (condition.phase() == Phase.AVAILABLE)
             condition = condition.released(clock.monotonicMs(),
-                    rules.backoff().remainingMs(stored, clock.wallMs()));
+                    rules.backoff().remainingMs(stored, clock.wallMs()), stored.retryAtMs() < 0);
         runs.put(new RecordRun(first, stored.lastOffset(), condition, true, false));
         endOffset = stored.lastOffset() + 1;
     }
@@ -89,6 +101,18 @@ final class InFlightRecords {
     /** The offset after the last record that was read. */
     long endOffset() {
         return endOffset;
+    }
+
+    long logStartOffset() {
+        return logStartOffset;
+    }
+
+    int redriveStep() {
+        return redriveStep;
+    }
+
+    long reasonBytes() {
+        return runs.reasonBytes();
     }
 
     int runCount() {
@@ -264,40 +288,42 @@ final class InFlightRecords {
         }
         for (Acknowledgement each : all) {
             for (RecordRun run : runs.within(Math.max(each.first(), startOffset), each.last()))
-                apply(each.type(), run, nowMs, rules);
+                apply(each, run, nowMs, rules);
         }
-        advanceStart();
+        archiveDeleted();
         return Errors.NONE;
     }
 
-    /** Retention may have deleted some of the records meanwhile; these do not matter any more. */
+    /** Records below the start offset are decided, and do not matter any more. */
     private boolean isOwned(long session, Acknowledgement each) {
         return runs.within(Math.max(each.first(), startOffset), each.last()).stream()
                 .allMatch(run -> run.condition().owner() == session);
     }
 
-    private void apply(AcknowledgeType type, RecordRun run, long nowMs, DeliveryRules rules) {
-        switch (type) {
+    private void apply(Acknowledgement said, RecordRun run, long nowMs, DeliveryRules rules) {
+        switch (said.type()) {
             case ACCEPT -> end(run, Phase.ACKNOWLEDGED);
             case GAP -> end(run, Phase.ARCHIVED);
-            case REJECT -> giveUp(run, true, rules);
-            case RELEASE -> release(run, nowMs, rules);
+            case REJECT -> giveUp(run, new Cause(true, said.note().reason()), rules);
+            case RELEASE -> release(run, said.note(), nowMs, rules);
             case RETURN -> runs.put(run.held(run.condition().returned()));
             case RENEW -> hold(run, run.condition().renewed(nowMs + rules.lockMs()));
         }
     }
 
-    private void release(RecordRun run, long nowMs, DeliveryRules rules) {
+    private void release(RecordRun run, ConsumerNote note, long nowMs, DeliveryRules rules) {
         int count = run.condition().deliveryCount();
         if (count >= rules.deliveryLimit())
-            giveUp(run, false, rules);
+            giveUp(run, Cause.NONE, rules);
+        else if (note.delayMs().isPresent())
+            change(run, run.condition().released(nowMs, note.delayMs().getAsInt(), true));
         else
-            change(run, run.condition().released(nowMs, rules.backoff().afterMs(count, randomness)));
+            change(run, run.condition().released(nowMs, rules.backoff().afterMs(count, randomness), false));
     }
 
-    private void giveUp(RecordRun run, boolean isRejected, DeliveryRules rules) {
+    private void giveUp(RecordRun run, Cause cause, DeliveryRules rules) {
         if (rules.hasDeadLetters())
-            change(run, run.condition().archiving(isRejected));
+            change(run, run.condition().archiving(cause));
         else
             end(run, Phase.ARCHIVED);
     }
@@ -315,8 +341,8 @@ final class InFlightRecords {
     /** Takes back all records of a session that has ended. */
     void releaseAll(long session, long nowMs, DeliveryRules rules) {
         for (RecordRun run : heldBy(session))
-            release(run, nowMs, rules);
-        advanceStart();
+            release(run, ConsumerNote.NONE, nowMs, rules);
+        archiveDeleted();
     }
 
     /** Takes back the records whose locks have expired; returns how many. */
@@ -327,12 +353,12 @@ final class InFlightRecords {
         firstExpiryMs = Long.MAX_VALUE;
         for (RecordRun run : List.copyOf(runs.acquired())) {
             if (run.condition().untilMs() <= nowMs) {
-                release(run, nowMs, rules);
+                release(run, ConsumerNote.NONE, nowMs, rules);
                 expired += run.count();
             } else
                 firstExpiryMs = Math.min(firstExpiryMs, run.condition().untilMs());
         }
-        advanceStart();
+        archiveDeleted();
         return expired;
     }
 
@@ -365,17 +391,58 @@ final class InFlightRecords {
         advanceStart();
     }
 
+    // ---- redriving
+
+    /**
+     * Makes decided records available again, as new ones. Those that are undecided, or not read yet, come anyway.
+     *
+     * @return false, without any effect, if one of them still waits for its dead letter and would be archived then
+     */
+    boolean redrive(int step, NavigableSet<Long> offsets) {
+        NavigableSet<Long> existing = offsets.tailSet(logStartOffset, true);
+        if (existing.stream().anyMatch(each -> runs.isIn(each, Phase.ARCHIVING)))
+            return false;
+        if (!existing.isEmpty() && existing.first() < startOffset) {
+            runs.put(new RecordRun(existing.first(), startOffset - 1, RecordCondition.DECIDED, false, false));
+            startOffset = existing.first();
+        }
+        for (long each : existing) {
+            RecordRun run = runs.at(each);
+            if (run != null && run.condition().isFinal())
+                change(run.part(each, each), RecordCondition.NEW);
+        }
+        redriveStep = step;
+        isRewound = true;
+        changes++;
+        admission.restart(admission.isOrdered());
+        return true;
+    }
+
     // ---- the ends of the log
 
-    /** Called when the log begins at a later offset: what was before does not exist any more. */
-    void deletedBelow(long logStartOffset) {
-        if (logStartOffset <= startOffset)
+    /**
+     * Called with the start of the log. A consumer may still work on a record before it, so that one keeps its lock and
+     * its key until it is acknowledged or the lock expires.
+     */
+    void deletedBelow(long offset) {
+        boolean hasMoved = offset > logStartOffset;
+        logStartOffset = offset;
+        if (!hasMoved || offset <= startOffset)
             return;
-        runs.removeBelow(logStartOffset);
-        startOffset = logStartOffset;
-        endOffset = Math.max(endOffset, logStartOffset);
-        changes++;
-        advanceStart();
+        if (runs.within(startOffset, offset - 1).stream().map(each -> each.condition().phase())
+                .anyMatch(phase -> phase == Phase.ACQUIRED || phase == Phase.ARCHIVING)) {
+            extendTo(offset, false);
+        } else {
+            runs.removeBelow(offset);
+            startOffset = offset;
+            endOffset = Math.max(endOffset, offset);
+            changes++;
+        }
+        archiveDeleted();
+    }
+
+    private void archiveDeleted() {
+        archiveMissing(startOffset, logStartOffset - 1);
     }
 
     /**
@@ -383,6 +450,7 @@ final class InFlightRecords {
      * have their offsets.
      */
     void lostFrom(long logEndOffset) {
+        logStartOffset = Math.min(logStartOffset, logEndOffset);
         for (RecordRun run : runs.within(Math.max(logEndOffset, startOffset), endOffset - 1))
             change(run, RecordCondition.NEW);
         if (startOffset > logEndOffset)
@@ -414,7 +482,7 @@ final class InFlightRecords {
         List<StateBatch> batches = new ArrayList<>();
         long wallOffsetMs = clock.wallMs() - clock.monotonicMs();
         for (RecordRun run : List.copyOf(runs.unstored())) {
-            batches.add(run.toBatch(wallOffsetMs));
+            batches.add(run.toBatch(wallOffsetMs, runs.reasonBytes() <= MAX_STORED_REASON_BYTES));
             runs.put(run.stored(true));
         }
         admission.onWriteBegun();
@@ -422,7 +490,8 @@ final class InFlightRecords {
         boolean isRewind = isRewound;
         isRewound = false;
         return new StateUpdate(stateEpoch, leaderEpoch, startOffset,
-                (int) Math.min(complete, Integer.MAX_VALUE), batches, isRewind);
+                (int) Math.min(complete, Integer.MAX_VALUE), batches, isRewind,
+                isRewind ? redriveStep : ShareState.NO_REDRIVE);
     }
 
     /** Called when an update could not be stored: the next one has its changes, too. */

@@ -1,6 +1,7 @@
 package io.tidemark.broker.share.partition;
 
 import io.tidemark.broker.share.DeliveryState;
+import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
 import io.tidemark.broker.share.order.BlockedKey;
@@ -70,12 +71,19 @@ final class RecordAdmission {
         return order != null;
     }
 
-    /** Blocks all records, and forgets their keys. */
+    /**
+     * Blocks all records, and forgets their keys. A record that a consumer holds stays the first of its key, since a
+     * redrive may have made an earlier one available, and the log may not have the held one any more.
+     */
     void restart(boolean isOrdered) {
         for (RecordRun run : List.copyOf(runs.all()))
             runs.put(run.blocked(true));
         cursor = records.startOffset();
-        order = isOrdered ? new KeyOrder() : null;
+        if (isOrdered && order != null) {
+            order = order.keeping(offset -> runs.isIn(offset, Phase.ACQUIRED));
+            order.firsts().forEach(offset -> setBlocked(offset, offset + 1, false));
+        } else
+            order = isOrdered ? new KeyOrder() : null;
         if (isOrdered && records.changes() > 0) {
             unknownDecision = ALL;
             records.requireWrite();
@@ -88,7 +96,8 @@ final class RecordAdmission {
     long room(DeliveryRules rules) {
         long backingOff = runs.count(Phase.BACKING_OFF);
         long allowed = backingOff == 0 ? 0
-                : Math.min(Math.min(rules.maxBackingOff(), MAX_ENTRIES - rules.maxInFlight()), maxEntries());
+                : Math.min(Math.min(rules.maxBackingOff(), Math.max(0, entryLimit() - rules.maxInFlight())),
+                        maxEntries());
         return freeLocks(rules) - Math.max(0, backingOff - allowed);
     }
 
@@ -103,7 +112,13 @@ final class RecordAdmission {
      */
     private int maxEntries() {
         return Math.clamp((budget.limitBytes() / 2 - budget.usedBytes()) / ENTRY_BYTES, MIN_ENTRIES,
-                MAX_ENTRIES);
+                entryLimit());
+    }
+
+    /** Redriven records ahead of the cursor may take half of the stored state, so admitted ones get the other half. */
+    private int entryLimit() {
+        return records.redriveStep() != ShareState.NO_REDRIVE && cursor < records.endOffset() ? MAX_ENTRIES / 2
+                : MAX_ENTRIES;
     }
 
     int entries() {
@@ -131,7 +146,27 @@ final class RecordAdmission {
     OptionalLong next(DeliveryRules rules) {
         if (room(rules) <= 0 || isLookAheadFull() || deliverableEnd() == ALL)
             return OptionalLong.empty();
-        return OptionalLong.of(order == null ? records.endOffset() : records.nextUndecided(cursor));
+        if (order == null)
+            return OptionalLong.of(records.endOffset());
+        long next = nextAtCursor();
+        return next < records.logStartOffset() ? OptionalLong.empty() : OptionalLong.of(next);
+    }
+
+    /**
+     * Returns the first undecided offset from the cursor on whose key must be read. That is impossible for a deleted
+     * record, so if a consumer holds one whose key is unknown, all later records wait for it.
+     */
+    private long nextAtCursor() {
+        long next = records.nextUndecided(cursor);
+        while (order != null && next < records.logStartOffset()
+                && (order.isFirst(next) || !runs.isIn(next, Phase.ACQUIRED)))
+            next = records.nextUndecided(next + 1);
+        return next;
+    }
+
+    /** Whether the stored state and the memory have room for one more step of a redrive. */
+    boolean hasRoomToRedrive() {
+        return records.runCount() < Math.min(MAX_ENTRIES, 2 * maxEntries());
     }
 
     // ---- without reading
@@ -190,7 +225,7 @@ final class RecordAdmission {
      */
     void admit(DecodedRecords read, long wanted, long nowMs, DeliveryRules rules) {
         long room = Math.min(room(rules), wanted - runs.readyCount());
-        cursor = records.nextUndecided(cursor);
+        cursor = nextAtCursor();
         while (order != null && room > 0 && read.covers(cursor) && !isLookAheadFull()) {
             DecodedRecords.Entry record = read.ceiling(cursor);
             if (record == null || record.offset() > cursor)

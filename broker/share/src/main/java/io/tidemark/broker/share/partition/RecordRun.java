@@ -56,10 +56,12 @@ record RecordRun(long first, long last, RecordCondition condition, boolean isSto
                 && condition.equals(other.condition);
     }
 
-    /** @param wallOffsetMs what the wall clock is ahead of the monotonic one */
-    StateBatch toBatch(long wallOffsetMs) {
+    /** Returns the run as it is stored, given what the wall clock is ahead of the monotonic one. */
+    StateBatch toBatch(long wallOffsetMs, boolean withReason) {
+        long retryAtMs = condition.phase() == RecordCondition.Phase.BACKING_OFF
+                ? condition.untilMs() + wallOffsetMs : StateBatch.NO_PAUSE;
         return new StateBatch(first, last, condition.toStore(), condition.countToStore(),
-                condition.phase() == RecordCondition.Phase.BACKING_OFF ? condition.untilMs() + wallOffsetMs
-                        : StateBatch.NO_PAUSE);
+                condition.cause().isByConsumer() ? -retryAtMs : retryAtMs,
+                withReason ? condition.cause().reason() : "");
     }
 }

@@ -10,6 +10,7 @@ import java.util.NavigableSet;
 import java.util.SequencedCollection;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("EnumOrdinal") // The counts are never stored, and change too often for a map.
 final class RecordRuns {
+    private static final long TAG_BYTES = 4;
+
     private final OffsetMap<RecordRun> byFirst = new OffsetMap<>();
 
     // The indexes and counts follow from byFirst; only index() changes them.
@@ -30,6 +33,7 @@ final class RecordRuns {
             .thenComparingLong(RecordRun::first));
     private final long[] counts = new long[Phase.values().length];
     private long readyCount;
+    private long reasonBytes;
 
     /** Returns all runs, in order. */
     OffsetMap<RecordRun> all() {
@@ -66,11 +70,21 @@ final class RecordRuns {
         return readyCount;
     }
 
+    /** Returns the size of the reasons of all runs, with their tags in the stored state. */
+    long reasonBytes() {
+        return reasonBytes;
+    }
+
     /** Returns the run that has an offset; null if none has. */
     @Nullable
     RecordRun at(long offset) {
         RecordRun floor = byFirst.floor(offset);
         return floor == null || floor.last() < offset ? null : floor;
+    }
+
+    boolean isIn(long offset, Phase phase) {
+        RecordRun run = at(offset);
+        return run != null && run.condition().phase() == phase;
     }
 
     /** Returns the first offset, from one on, that is not in a run of some kind. */
@@ -141,6 +155,9 @@ final class RecordRuns {
         Phase phase = run.condition().phase();
         long records = isAdded ? run.count() : -run.count();
         counts[phase.ordinal()] += records;
+        String reason = run.condition().cause().reason();
+        if (!reason.isEmpty())
+            reasonBytes += Long.signum(records) * (Utils.utf8Length(reason) + TAG_BYTES);
         if (run.isReady()) {
             readyCount += records;
             set(ready, run, isAdded);

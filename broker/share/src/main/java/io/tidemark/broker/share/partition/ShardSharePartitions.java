@@ -6,6 +6,8 @@ import io.tidemark.broker.replica.ShardReplicas.PartitionLookup;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.common.metrics.ShardSlices;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.RedriveRequest;
+import io.tidemark.common.status.RedriveResult;
 import io.tidemark.replication.metadata.ClusterMetadata;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -108,12 +111,15 @@ public final class ShardSharePartitions {
 
     /** Returns a share partition for a session, which uses it from then on; null if this broker does not lead. */
     private @Nullable SharePartition find(ShareFetchPart wanted, TopicIdPartition id) {
-        SharePartitionId key = key(wanted.groupId(), id);
-        SharePartition known = open.get(key);
-        SharePartition partition = known == null ? create(key, id) : known;
+        SharePartition partition = findOrCreate(key(wanted.groupId(), id), id);
         if (partition != null)
             partition.join(wanted.session());
         return partition;
+    }
+
+    private @Nullable SharePartition findOrCreate(SharePartitionId key, TopicIdPartition id) {
+        SharePartition known = open.get(key);
+        return known == null ? create(key, id) : known;
     }
 
     private @Nullable SharePartition create(SharePartitionId key, TopicIdPartition id) {
@@ -167,11 +173,11 @@ public final class ShardSharePartitions {
      * @param done called once, on the shard, with the result for each offset
      */
     public void acknowledgeDetached(String groupId, long owner, TopicIdPartition id, AcknowledgeType type,
-            SortedSet<Long> offsets, Consumer<LongFunction<Errors>> done) {
+            ConsumerNote note, SortedSet<Long> offsets, Consumer<LongFunction<Errors>> done) {
         shard().requireOwner(this);
         // A new leader takes a record that it has not given out yet for an invalid request.
         BiConsumer<List<Long>, Consumer<Errors>> apply = (some, callback) -> acknowledge(groupId, owner, id,
-                some.stream().map(offset -> new Acknowledgement(offset, offset, type)).toList(),
+                some.stream().map(offset -> new Acknowledgement(offset, offset, type, note)).toList(),
                 error -> callback
                         .accept(error == Errors.INVALID_REQUEST ? Errors.INVALID_RECORD_STATE : error));
         // A session's acknowledgement below the start offset would be confirmed without effect.
@@ -195,6 +201,16 @@ public final class ShardSharePartitions {
                     int index = Collections.binarySearch(offsets, offset);
                     return index < 0 ? Errors.INVALID_RECORD_STATE : results.reversed().get(index);
                 }));
+    }
+
+    /** As {@link SharePartition#redrive}. */
+    public void redrive(TopicIdPartition id, RedriveRequest request, Consumer<RedriveResult> callback) {
+        shard().requireOwner(this);
+        SharePartition partition = findOrCreate(key(request.getGroup(), id), id);
+        if (partition == null)
+            callback.accept(RedriveResult.getDefaultInstance());
+        else
+            partition.redrive(request.getStep(), new TreeSet<>(request.getOffsetsList()), callback);
     }
 
     void forEachOpen(String groupId, List<TopicIdPartition> partitions, Consumer<SharePartition> action) {

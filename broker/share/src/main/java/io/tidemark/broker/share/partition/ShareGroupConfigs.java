@@ -43,8 +43,12 @@ final class ShareGroupConfigs implements ShareGroupRules {
         };
         int longestMs = metadata.settings().broker()
                 .currentValue(ShareKeys.GROUP_SHARE_MAX_RELEASE_BACKOFF_MS);
-        return new ReleaseBackoff(mode, values.get(groupId, ShareKeys.SHARE_RELEASE_BACKOFF_MS),
-                Math.min(longestMs, values.get(groupId, ShareKeys.SHARE_RELEASE_BACKOFF_MAX_MS)));
+        int delayMs = values.get(groupId, ShareKeys.SHARE_RELEASE_BACKOFF_MS);
+        int maxDelayMs = values.get(groupId, ShareKeys.SHARE_RELEASE_BACKOFF_MAX_MS);
+        // A group may set a long pause and no maximum. The default maximum must not shorten that pause.
+        if (maxDelayMs < delayMs && !values.isSet(groupId, ShareKeys.SHARE_RELEASE_BACKOFF_MAX_MS))
+            maxDelayMs = delayMs;
+        return new ReleaseBackoff(mode, delayMs, Math.min(longestMs, maxDelayMs), longestMs);
     }
 
     @Override

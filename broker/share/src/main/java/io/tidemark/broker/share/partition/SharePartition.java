@@ -16,12 +16,15 @@ import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.RedriveResult;
+import io.tidemark.common.status.RedriveResult.Outcome;
 import io.tidemark.replication.request.FoundOffset;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -55,6 +58,10 @@ final class SharePartition {
     /** The heap of a key in an ordered group, or of neighbouring records that wait for one. */
     private static final int KEY_BYTES = 150;
 
+    /** A redrive counts as a session with this id, which no other has, until it has not called for so long. */
+    private static final long REDRIVE_SESSION = 0;
+    private static final int REDRIVE_IDLE_MS = 3_000;
+
     /** What a share partition uses. */
     record Ports(Shard shard, Clock clock, Randomness randomness, ShareStateStore store,
             DeadLetters deadLetters, ShareGroupRules rules, MemoryBudget budget, Decoders decoders) {
@@ -84,6 +91,7 @@ final class SharePartition {
 
     private Shard.Timer timer = () -> {};
     private long timerMs = Long.MAX_VALUE;
+    private Shard.Timer redriveTimer = () -> {};
 
     /**
      * Whether the last read found no state, which the group's coordinator initializes before it assigns the partition.
@@ -329,6 +337,39 @@ final class SharePartition {
         callback.accept(error == Errors.NONE ? Errors.INVALID_RECORD_STATE : error);
     }
 
+    /**
+     * Makes records that the group has given up available again, unless that step has been taken already. The state is
+     * written in any case, since only that proves that no other leader has taken a later step.
+     *
+     * @param offsets empty to ask for the last step
+     * @param callback called once, on the shard
+     */
+    void redrive(int step, NavigableSet<Long> offsets, Consumer<RedriveResult> callback) {
+        redriveTimer.cancel();
+        redriveTimer = ports.shard().schedule(REDRIVE_IDLE_MS, () -> stopReading(REDRIVE_SESSION));
+        join(REDRIVE_SESSION);
+        RedriveResult.Builder result = RedriveResult.newBuilder().setOutcome(Outcome.TRY_AGAIN);
+        if (checkLeader() != Errors.NONE
+                || !(state instanceof State.Open(InFlightRecords records, StateWriter writer, _))) {
+            callback.accept((isStateMissing ? result.setOutcome(Outcome.NO_STATE) : result).build());
+            return;
+        }
+        records.deletedBelow(log.startOffset());
+        boolean isDue = !offsets.isEmpty() && step > records.redriveStep();
+        if (isDue && !records.admission().hasRoomToRedrive())
+            callback.accept(result.setOutcome(Outcome.NO_ROOM).build());
+        else if (isDue && !records.redrive(step, offsets))
+            callback.accept(result.build());
+        else {
+            result.setLastStep(records.redriveStep());
+            records.requireWrite();
+            writer.whenStored(error -> callback
+                    .accept((error == Errors.NONE ? result.setOutcome(Outcome.STORED) : result).build()));
+        }
+        changed();
+        wake();
+    }
+
     /** Called when records have changed for another reason than a delivery. */
     private void changed() {
         if (!(state instanceof State.Open(InFlightRecords records, StateWriter writer, FetchReads reads)))
@@ -344,7 +385,7 @@ final class SharePartition {
         records.admission().update(nowMs, rules);
         writer.flush();
         memory.set(BYTES + (long) (records.runCount() / RUNS_PER_STEP) * STEP_BYTES
-                + (long) records.admission().entries() * KEY_BYTES);
+                + (long) records.admission().entries() * KEY_BYTES + records.reasonBytes());
         OptionalLong next = records.nextEventMs(nowMs);
         if (next.isPresent() && next.getAsLong() < timerMs)
             setTimer(next.getAsLong());
@@ -382,6 +423,7 @@ final class SharePartition {
         state = new State.Ended(why);
         memory.close();
         timer.cancel();
+        redriveTimer.cancel();
         log.close();
         if (before instanceof State.Open(_, StateWriter writer, FetchReads reads)) {
             reads.close();
@@ -448,6 +490,7 @@ final class SharePartition {
         private final Deque<Confirmation> confirmations = new ArrayDeque<>();
         private long storedChanges;
         private long storedStartOffset;
+        private int storedRedriveStep;
         private boolean isWriting;
 
         /** Whether the state is to be stored although nothing has changed. */
@@ -462,6 +505,7 @@ final class SharePartition {
             this.records = records;
             stateEpoch = stored.stateEpoch();
             storedStartOffset = stored.startOffset();
+            storedRedriveStep = stored.redriveStep();
             succession = new Succession(log, ports.nowMs());
         }
 
@@ -502,11 +546,13 @@ final class SharePartition {
          */
         void verifyState() {
             long startOffset = storedStartOffset;
-            ports.store().summarize(id, result -> {
-                if (result instanceof SummaryResult.Summary stored
-                        && (stored.stateEpoch() != stateEpoch || stored.startOffset() < startOffset))
-                    ports.shard().execute(() -> end(Errors.NOT_LEADER_OR_FOLLOWER));
-            });
+            int redriveStep = storedRedriveStep;
+            ports.store().summarize(id, result -> ports.shard().execute(() -> {
+                // A redrive of this leader lowers the start offset too.
+                if (result instanceof SummaryResult.Summary stored && (stored.stateEpoch() != stateEpoch
+                        || (stored.startOffset() < startOffset && redriveStep == records.redriveStep())))
+                    end(Errors.NOT_LEADER_OR_FOLLOWER);
+            }));
         }
 
         /** Calls back once no failure can undo the changes so far, or when they could not be stored. */
@@ -603,6 +649,7 @@ final class SharePartition {
         private void onStored(PendingWrite write) {
             storedChanges = write.changes();
             storedStartOffset = write.update().startOffset();
+            storedRedriveStep = Math.max(storedRedriveStep, write.update().redriveStep());
             succession.stored(write.sentMs(), ports.nowMs());
             records.admission().onStored(write.update(), ports.nowMs());
             writeDeadLetters(write.givenUp());
@@ -619,7 +666,8 @@ final class SharePartition {
             for (RecordRun each : givenUp)
                 ports.deadLetters().write(
                         new GivenUp(id, log.leaderEpoch(), each.first(), each.last(),
-                                each.condition().deliveryCount(), each.condition().isRejected()),
+                                each.condition().deliveryCount(), each.condition().cause().isByConsumer(),
+                                each.condition().cause().reason()),
                         () -> ports.shard().execute(() -> onArchived(each)));
         }
 

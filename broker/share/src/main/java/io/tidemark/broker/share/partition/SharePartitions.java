@@ -144,6 +144,11 @@ public final class SharePartitions {
         });
     }
 
+    /** Returns the longest pause that a consumer may choose. */
+    public int longestDelayMs(String groupId) {
+        return configs.of(groupId).backoff().maxChosenMs();
+    }
+
     /** Returns how long consumers of a group may keep records. */
     public int lockMs(String groupId) {
         return configs.of(groupId).lockMs();

@@ -16,6 +16,9 @@ public record EpochField(int tag) {
     /** The {@link GroupLeadership} of the sender, in the part of a request for one partition. */
     public static final EpochField GROUP_COORDINATOR = new EpochField(10_001);
 
+    /** The last step of a redrive, in a write that rewinds, in the state that a leader reads and in a stored snapshot. */
+    public static final EpochField REDRIVE_STEP = new EpochField(10_005);
+
     private static final int ABSENT = -1;
 
     /** Adds the epoch to a part of a message, unless it is -1. */

@@ -3,7 +3,6 @@ package io.tidemark.broker.share.state;
 import io.tidemark.broker.coordinator.FieldReader;
 import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.coordinator.LogFormat;
-import io.tidemark.broker.share.DeliveryState;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.StateBatch;
@@ -11,6 +10,7 @@ import io.tidemark.broker.share.StateUpdate;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  *
  *   snapshot  version (int16) 0   snapshot epoch, state epoch, leader epoch (int32)   start offset (int64)
  *             creation, writing in ms (int64)   [batch]   tagged fields: 0 = delivery complete count (int32),
- *             10004 = leader epoch of the last write (int32), which Kafka lacks
+ *             10004 = leader epoch of the last write and 10005 = last step of a redrive (int32), which Kafka lacks
  *   update    version (int16) 0   snapshot epoch, leader epoch (int32)   start offset (int64), -1 if unchanged
  *             [batch]   tagged fields: 0 as above
  *   batch     first, last offset (int64)   state (int8)   delivery count (int16)
- *             tagged fields: 10003 = end of the pause in ms (int64), which Kafka lacks
+ *             tagged fields: 10003 = end of the pause in ms (int64) and 10006 = reason (UTF-8), which Kafka lacks
  * </pre>
  */
 final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
@@ -71,7 +71,7 @@ final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
                 .int32(state.stateEpoch()).int32(state.leaderEpoch()).int64(state.startOffset())
                 .int64(state.createdMs()).int64(state.writtenMs());
         writeBatches(fields, state.batches());
-        writeTagged(fields, state.deliveryCompleteCount(), state.writerEpoch());
+        writeTagged(fields, state.deliveryCompleteCount(), state.writerEpoch(), state.redriveStep());
         return fields.written();
     }
 
@@ -79,7 +79,7 @@ final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
         FieldWriter fields = new FieldWriter().int16(VERSION).int32(snapshotEpoch).int32(change.leaderEpoch())
                 .int64(change.startOffset());
         writeBatches(fields, change.batches());
-        writeTagged(fields, change.deliveryCompleteCount(), ShareState.NO_WRITER);
+        writeTagged(fields, change.deliveryCompleteCount(), ShareState.NO_WRITER, ShareState.NO_REDRIVE);
         return fields.written();
     }
 
@@ -88,21 +88,23 @@ final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
         for (StateBatch each : batches) {
             fields.int64(each.firstOffset()).int64(each.lastOffset()).int8(each.state().id())
                     .int16(each.deliveryCount());
-            if (each.retryAtMs() == StateBatch.NO_PAUSE)
-                fields.varint(0);
-            else
-                fields.varint(1).varint(RetryTime.TAG).varint(Long.BYTES).int64(each.retryAtMs());
+            List<RawTaggedField> tagged = BatchFields.of(each);
+            fields.varint(tagged.size());
+            tagged.forEach(field -> fields.tagged(field.tag(), ByteBuffer.wrap(field.data())));
         }
     }
 
-    private static void writeTagged(FieldWriter fields, int count, int writerEpoch) {
+    private static void writeTagged(FieldWriter fields, int count, int writerEpoch, int redriveStep) {
         boolean hasCount = count != ShareSnapshot.UNKNOWN_COUNT;
         boolean hasWriter = writerEpoch != ShareState.NO_WRITER;
-        fields.varint((hasCount ? 1 : 0) + (hasWriter ? 1 : 0));
+        boolean hasStep = redriveStep != ShareState.NO_REDRIVE;
+        fields.varint((hasCount ? 1 : 0) + (hasWriter ? 1 : 0) + (hasStep ? 1 : 0));
         if (hasCount)
             fields.varint(COUNT_TAG).varint(Integer.BYTES).int32(count);
         if (hasWriter)
             fields.varint(EpochField.WRITER.tag()).varint(Integer.BYTES).int32(writerEpoch);
+        if (hasStep)
+            fields.varint(EpochField.REDRIVE_STEP.tag()).varint(Integer.BYTES).int32(redriveStep);
     }
 
     // ---- reading
@@ -137,7 +139,7 @@ final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
                 tagged.getOrDefault(EpochField.WRITER.tag(), ShareState.NO_WRITER), startOffset,
                 tagged.getOrDefault(COUNT_TAG, ShareSnapshot.UNKNOWN_COUNT),
                 createdMs,
-                writtenMs, batches);
+                writtenMs, batches, tagged.getOrDefault(EpochField.REDRIVE_STEP.tag(), ShareState.NO_REDRIVE));
     }
 
     private static ShareRecord update(SharePartitionId partition, FieldReader fields) {
@@ -150,9 +152,8 @@ final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
     }
 
     private static List<StateBatch> batches(FieldReader fields) {
-        return fields.compactArray(() -> new StateBatch(fields.int64(), fields.int64(),
-                DeliveryState.of(fields.int8()), fields.int16(),
-                fields.tagged(RetryTime.TAG, fields::int64, StateBatch.NO_PAUSE)));
+        return fields.compactArray(() -> BatchFields.read(fields.int64(), fields.int64(), fields.int8(),
+                fields.int16(), fields.rawTagged()));
     }
 
     /** Reads the tagged fields of an update. */

@@ -14,9 +14,10 @@ import java.util.List;
  * @param deliveryCompleteCount how many records from the start offset on will never be delivered again; -1 if unknown
  * @param createdMs when the state was initialized
  * @param writtenMs when the snapshot was written; later updates do not change it
+ * @param redriveStep see {@link ShareState#redriveStep}
  */
 record ShareSnapshot(int snapshotEpoch, int stateEpoch, int leaderEpoch, int writerEpoch, long startOffset,
-        int deliveryCompleteCount, long createdMs, long writtenMs, List<StateBatch> batches) {
+        int deliveryCompleteCount, long createdMs, long writtenMs, List<StateBatch> batches, int redriveStep) {
     static final int UNKNOWN_COUNT = -1;
 
     ShareSnapshot {
@@ -32,16 +33,17 @@ record ShareSnapshot(int snapshotEpoch, int stateEpoch, int leaderEpoch, int wri
                 writer,
                 start,
                 update.deliveryCompleteCount() < 0 ? deliveryCompleteCount : update.deliveryCompleteCount(),
-                createdMs, writtenMs, StateBatches.replace(batches, update.batches(), start));
+                createdMs, writtenMs, StateBatches.replace(batches, update.batches(), start),
+                Math.max(redriveStep, update.redriveStep()));
     }
 
     /** The same state as the next snapshot. It is never as old as the first one, which shows that it is not the first. */
     ShareSnapshot next(long nowMs) {
         return new ShareSnapshot(snapshotEpoch + 1, stateEpoch, leaderEpoch, writerEpoch, startOffset,
-                deliveryCompleteCount, createdMs, Math.max(nowMs, createdMs + 1), batches);
+                deliveryCompleteCount, createdMs, Math.max(nowMs, createdMs + 1), batches, redriveStep);
     }
 
     ShareState toShareState() {
-        return new ShareState(stateEpoch, startOffset, batches, writerEpoch);
+        return new ShareState(stateEpoch, startOffset, batches, writerEpoch, redriveStep);
     }
 }

@@ -74,7 +74,7 @@ public final class StateBatches {
         StateBatch previous = ordered.isEmpty() ? null : ordered.getLast();
         boolean continues = previous != null && previous.lastOffset() + 1 == first
                 && previous.state() == batch.state() && previous.deliveryCount() == batch.deliveryCount()
-                && previous.retryAtMs() == batch.retryAtMs();
+                && previous.retryAtMs() == batch.retryAtMs() && previous.reason().equals(batch.reason());
         if (previous != null && continues)
             ordered.set(ordered.size() - 1,
                     batch.withOffsets(previous.firstOffset(), last));

@@ -122,7 +122,7 @@ final class StateView {
                 new ShareSnapshot(before == null ? 0 : before.snapshotEpoch() + 1, stateEpoch,
                         before == null ? 0 : before.leaderEpoch(), ShareState.NO_WRITER, startOffset,
                         startOffset == UNDECIDED ? ShareSnapshot.UNKNOWN_COUNT : 0, nowMs, nowMs,
-                        List.of())));
+                        List.of(), ShareState.NO_REDRIVE)));
     }
 
     /** Confirms by a commit that no other coordinator has a state; not for a partition that does not exist. */

@@ -45,7 +45,8 @@ final class OrderedWrites {
             update = new StateUpdate(later.stateEpoch(), later.leaderEpoch(), start,
                     later.deliveryCompleteCount(),
                     StateBatches.replace(update.batches(), later.batches(), start),
-                    update.isRewind() || later.isRewind());
+                    update.isRewind() || later.isRewind(),
+                    Math.max(update.redriveStep(), later.redriveStep()));
             callbacks.add(callback);
         }
     }

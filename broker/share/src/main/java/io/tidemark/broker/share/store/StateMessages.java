@@ -1,14 +1,13 @@
 package io.tidemark.broker.share.store;
 
-import io.tidemark.broker.share.DeliveryState;
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.ShareStateStore.ReadResult;
 import io.tidemark.broker.share.ShareStateStore.SummaryResult;
 import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
+import io.tidemark.broker.share.state.BatchFields;
 import io.tidemark.broker.share.state.EpochField;
-import io.tidemark.broker.share.state.RetryTime;
 import io.tidemark.broker.share.state.StartRewind;
 import io.tidemark.broker.share.state.StateRequest;
 import java.util.ArrayList;
@@ -142,17 +141,18 @@ record StateMessages<T>(short version, BiFunction<String, List<StateRequest<T>>,
 
     private static WriteShareGroupStateRequestData.PartitionData partition(StateRequest.Write request) {
         StateUpdate update = request.update();
-        return StartRewind.add(update.isRewind(), new WriteShareGroupStateRequestData.PartitionData()
+        var part = StartRewind.add(update.isRewind(), new WriteShareGroupStateRequestData.PartitionData());
+        return EpochField.REDRIVE_STEP.add(update.redriveStep(), part)
                 .setPartition(request.partition().partition()).setStateEpoch(update.stateEpoch())
                 .setLeaderEpoch(update.leaderEpoch()).setStartOffset(update.startOffset())
                 .setDeliveryCompleteCount(update.deliveryCompleteCount())
                 .setStateBatches(update.batches().stream()
-                        .map(each -> RetryTime.add(each.retryAtMs(),
+                        .map(each -> BatchFields.add(each,
                                 new WriteShareGroupStateRequestData.StateBatch()
                                         .setFirstOffset(each.firstOffset()).setLastOffset(each.lastOffset())
                                         .setDeliveryState(each.state().id())
                                         .setDeliveryCount((short) each.deliveryCount())))
-                        .toList()));
+                        .toList());
     }
 
     /**
@@ -180,11 +180,10 @@ record StateMessages<T>(short version, BiFunction<String, List<StateRequest<T>>,
             return new ReadResult.Failed(Errors.forCode(result.errorCode()));
         return new ReadResult.Found(new ShareState(result.stateEpoch(), result.startOffset(),
                 result.stateBatches().stream()
-                        .map(each -> new StateBatch(each.firstOffset(), each.lastOffset(),
-                                DeliveryState.of(each.deliveryState()), each.deliveryCount(),
-                                RetryTime.read(each)))
+                        .map(each -> BatchFields.read(each.firstOffset(), each.lastOffset(),
+                                each.deliveryState(), each.deliveryCount(), each.unknownTaggedFields()))
                         .toList(),
-                EpochField.WRITER.read(result)));
+                EpochField.WRITER.read(result), EpochField.REDRIVE_STEP.read(result)));
     }
 
     private static SummaryResult result(ReadShareGroupStateSummaryResponseData.PartitionResult result) {

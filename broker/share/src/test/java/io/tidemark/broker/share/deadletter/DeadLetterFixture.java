@@ -341,7 +341,7 @@ final class DeadLetterFixture {
     void giveUp(int partition, long first, long last, int deliveries, boolean isRejected, Runnable callback) {
         TopicImage source = image(SOURCE);
         writer.write(new DeadLetters.GivenUp(new SharePartitionId(GROUP, source.id(), partition),
-                source.partitions().get(partition).leaderEpoch(), first, last, deliveries, isRejected),
+                source.partitions().get(partition).leaderEpoch(), first, last, deliveries, isRejected, ""),
                 callback);
     }
 

@@ -24,6 +24,7 @@ final class ModelStateStore implements ShareStateStore {
     private int leaderEpoch = -1;
     private int writerEpoch = ShareState.NO_WRITER;
     private long startOffset = ShareState.UNDECIDED;
+    private int redriveStep = ShareState.NO_REDRIVE;
     private long freeAtMs;
     private boolean isQuiet;
 
@@ -70,7 +71,7 @@ final class ModelStateStore implements ShareStateStore {
                 leaderEpoch = epoch;
                 callback.accept(new ReadResult.Found(
                         new ShareState(stateEpoch, startOffset, new ArrayList<>(byOffset.values()),
-                                writerEpoch)));
+                                writerEpoch, redriveStep)));
             }
         });
     }
@@ -93,7 +94,8 @@ final class ModelStateStore implements ShareStateStore {
         if (update.stateEpoch() != stateEpoch)
             return Errors.FENCED_STATE_EPOCH;
         writerEpoch = update.leaderEpoch();
-        startOffset = update.startOffset();
+        redriveStep = Math.max(redriveStep, update.redriveStep());
+        startOffset = update.startOffsetAfter(startOffset);
         for (StateBatch each : update.batches()) {
             for (long offset = each.firstOffset(); offset <= each.lastOffset(); offset++)
                 byOffset.put(offset, each.withOffsets(offset, offset));

@@ -353,7 +353,7 @@ class SharePartitionTest implements ShareGroupRules {
     @Override
     public DeliveryRules of(String groupId) {
         return new DeliveryRules(30_000, deliveryLimit, maxInFlight, true, true,
-                new ReleaseBackoff(ReleaseBackoff.Mode.OFF, 0, 0), 0, false);
+                new ReleaseBackoff(ReleaseBackoff.Mode.OFF, 0, 0, 60_000), 0, false);
     }
 
     @Override

@@ -77,7 +77,7 @@ final class SharePartitionWorld implements ShareGroupRules {
         store = new ModelStateStore(random, shard, clock);
         view = log.elect();
         ReleaseBackoff backoff = new ReleaseBackoff(MODES.get(random.nextInt(MODES.size())),
-                500 + random.nextInt(3_000), MAX_PAUSE_MS);
+                500 + random.nextInt(3_000), MAX_PAUSE_MS, 60_000);
         rules = new DeliveryRules(2_000 + random.nextInt(10_000), 2 + random.nextInt(4),
                 5 + random.nextInt(100),
                 true, true, backoff, random.nextInt(50), !random.oneIn(3));

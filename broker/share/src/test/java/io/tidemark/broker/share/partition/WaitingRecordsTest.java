@@ -5,9 +5,15 @@ import static io.tidemark.broker.share.partition.AcknowledgeType.REJECT;
 import static io.tidemark.broker.share.partition.AcknowledgeType.RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.share.DeadLetters.GivenUp;
 import io.tidemark.broker.share.SharePartitionId;
+import io.tidemark.broker.share.ShareState;
+import io.tidemark.broker.share.ShareStateStore.ReadResult;
 import io.tidemark.broker.share.order.Decoders;
+import io.tidemark.broker.share.state.StateBatches;
 import io.tidemark.common.budget.MemoryBudget;
+import io.tidemark.common.status.RedriveResult;
+import io.tidemark.common.status.RedriveResult.Outcome;
 import io.tidemark.replication.request.OffsetQuery;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedScheduler;
@@ -15,12 +21,15 @@ import io.tidemark.sim.SimulatedShard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.TreeSet;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Records that wait for an earlier one of their key, or for a retry. */
@@ -36,6 +45,7 @@ class WaitingRecordsTest implements ShareGroupRules {
     private final ModelStateStore store = new ModelStateStore(new SeededRandomness(1), shard,
             scheduler.clock());
     private final List<Runnable> unwrittenLetters = new ArrayList<>();
+    private final List<GivenUp> givenUp = new ArrayList<>();
     private MemoryBudget budget = MemoryBudget.unlimited();
     private Decoders decoders = new Decoders(shard, 1, 64 << 20, Decoders.HASH_BITS);
     private ModelSourceLog.View view = log.elect();
@@ -54,7 +64,10 @@ class WaitingRecordsTest implements ShareGroupRules {
     private SharePartition create() {
         return new SharePartition(ID, view,
                 new SharePartition.Ports(shard, scheduler.clock(), new SeededRandomness(1),
-                        store, (_, done) -> unwrittenLetters.add(done), this, budget, decoders),
+                        store, (records, done) -> {
+                            givenUp.add(records);
+                            unwrittenLetters.add(done);
+                        }, this, budget, decoders),
                 () -> {});
     }
 
@@ -121,6 +134,203 @@ class WaitingRecordsTest implements ShareGroupRules {
 
     private InFlightSummary summary() {
         return Objects.requireNonNull(partition.summary());
+    }
+
+    private void acknowledge(AcknowledgeType type, long offset, ConsumerNote note) {
+        run(() -> partition.acknowledge(1, List.of(new Acknowledgement(offset, offset, type, note)), _ -> {}));
+    }
+
+    private RedriveResult redrive(int step, Long... offsets) {
+        List<RedriveResult> results = new ArrayList<>();
+        run(() -> partition.redrive(step, new TreeSet<>(List.of(offsets)), results::add));
+        return results.getFirst();
+    }
+
+    private void begin() {
+        run(() -> store.initialize(ID, 1, 0, _ -> {}));
+        elect();
+    }
+
+    // ---- retention
+
+    @ParameterizedTest
+    @EnumSource(names = {"ACCEPT", "RELEASE"})
+    void aDeletedRecordKeepsItsKeyUntilItsConsumerIsDone(AcknowledgeType type) {
+        append("a");
+        append("a");
+        append("a", "b");
+        begin();
+        assertThat(take()).containsExactly(0L, 3L);
+
+        run(() -> log.deleteBelow(2));
+        acknowledge(AcknowledgeType.RENEW, List.of(0L));
+        append("c");
+        assertThat(take()).containsExactly(4L);
+        acknowledge(type, List.of(0L));
+
+        assertThat(take()).containsExactly(2L);
+    }
+
+    @Test
+    void aDeletedRecordFreesItsKeyWhenItsLockExpires() {
+        append("a");
+        append("a");
+        begin();
+        assertThat(take()).containsExactly(0L);
+        run(() -> log.deleteBelow(1));
+        assertThat(take()).isEmpty();
+
+        scheduler.runForMs(LOCK_MS, 100_000);
+
+        assertThat(take()).containsExactly(1L);
+    }
+
+    @Test
+    void allKeysWaitForADeletedRecordThatWasGivenOutWithoutOrder() {
+        isOrdered = false;
+        append("a");
+        begin();
+        assertThat(take()).containsExactly(0L);
+        append("a");
+        run(() -> log.deleteBelow(1));
+        isOrdered = true;
+
+        assertThat(take()).isEmpty();
+        acknowledge(AcknowledgeType.ACCEPT, List.of(0L));
+        assertThat(take()).containsExactly(1L);
+    }
+
+    // ---- notes of consumers
+
+    @ParameterizedTest
+    @EnumSource(names = {"OFF", "FIXED"})
+    void aChosenPauseReplacesThatOfTheGroupAndSurvivesElections(ReleaseBackoff.Mode mode) {
+        backoff = mode;
+        append("a", "b");
+        begin();
+        take();
+        acknowledge(AcknowledgeType.RELEASE, 0, new ConsumerNote(OptionalInt.of(50_000), ""));
+        acknowledge(AcknowledgeType.RELEASE, 1, new ConsumerNote(OptionalInt.of(0), ""));
+        assertThat(drain(AcknowledgeType.ACCEPT)).containsExactly(1L);
+
+        elect();
+        scheduler.runForMs(49_000, 100_000);
+        assertThat(take()).isEmpty();
+        scheduler.runForMs(1_000, 100_000);
+        assertThat(take()).containsExactly(0L);
+    }
+
+    @Test
+    void theNextLeaderWritesALetterWithItsReasonAsFarAsTheStateHasRoom() {
+        append(100, offset -> "key-" + offset);
+        begin();
+        LongFunction<String> reason = offset -> offset + "x".repeat(900);
+        take().forEach(each -> acknowledge(AcknowledgeType.REJECT, each,
+                new ConsumerNote(OptionalInt.empty(), reason.apply(each))));
+        assertThat(givenUp).hasSize(100).allMatch(each -> each.reason().equals(reason.apply(each.firstOffset())));
+
+        givenUp.clear();
+        elect();
+
+        assertThat(givenUp.getFirst().reason()).isEqualTo(reason.apply(0));
+        assertThat(givenUp.stream().mapToInt(each -> each.reason().length()).sum()).isBetween(60_000,
+                InFlightRecords.MAX_STORED_REASON_BYTES);
+    }
+
+    // ---- redrives
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStepDeliversOnlyItsRecordsAndOnlyOnceThroughElections(boolean byKey) {
+        isOrdered = byKey;
+        append(10, offset -> "key-" + offset);
+        begin();
+        drain(AcknowledgeType.ACCEPT);
+        assertThat(redrive(0).getLastStep()).isEqualTo(-1);
+
+        assertThat(redrive(0, 2L, 7L).getOutcome()).isEqualTo(Outcome.STORED);
+        elect();
+        assertThat(drain(AcknowledgeType.ACCEPT)).containsExactly(2L, 7L);
+        elect();
+        assertThat(redrive(0, 2L, 7L).getOutcome()).isEqualTo(Outcome.STORED);
+        assertThat(take()).isEmpty();
+
+        redrive(1, 7L);
+        assertThat(drain(AcknowledgeType.ACCEPT)).containsExactly(7L);
+        assertThat(store.startOffset()).isEqualTo(10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRedrivenRecordWaitsForTheHolderOfItsKeyAndPassesThoseThatWait(boolean isReleased) {
+        append("a", "b", "a", "a");
+        begin();
+        acknowledge(AcknowledgeType.ACCEPT, take());
+        assertThat(take()).containsExactly(2L);
+
+        redrive(0, 0L, 1L);
+
+        assertThat(take()).containsExactly(1L);
+        if (isReleased) {
+            acknowledge(AcknowledgeType.RELEASE, List.of(2L));
+            assertThat(take()).containsExactly(2L);
+        }
+        acknowledge(AcknowledgeType.ACCEPT, List.of(2L));
+        assertThat(drain(AcknowledgeType.ACCEPT)).containsExactly(0L, 3L);
+    }
+
+    @Test
+    void aRedriveDoesNotStopAtADeletedRecordThatIsHeld() {
+        append("a");
+        append("b", "a");
+        begin();
+        take();
+        acknowledge(AcknowledgeType.ACCEPT, List.of(1L));
+        run(() -> log.deleteBelow(1));
+
+        redrive(0, 1L);
+
+        assertThat(take()).containsExactly(1L);
+        acknowledge(AcknowledgeType.ACCEPT, List.of(0L));
+        assertThat(take()).containsExactly(2L);
+    }
+
+    @Test
+    void aStepWaitsUntilItsRecordIsArchivedAndUntilThereIsRoom() {
+        budget = new MemoryBudget(0);
+        isOrdered = false;
+        append(1_000, _ -> "a");
+        begin();
+        drain(AcknowledgeType.REJECT);
+        assertThat(redrive(0, 0L).getOutcome()).isEqualTo(Outcome.TRY_AGAIN);
+        run(() -> unwrittenLetters.forEach(Runnable::run));
+        drain(AcknowledgeType.ACCEPT);
+
+        redrive(0, LongStream.range(0, 200).mapToObj(each -> 2 * each).toArray(Long[]::new));
+        assertThat(redrive(1, 1L).getOutcome()).isEqualTo(Outcome.NO_ROOM);
+        assertThat(drain(AcknowledgeType.ACCEPT)).hasSize(200);
+        assertThat(redrive(1, 1L).getOutcome()).isEqualTo(Outcome.STORED);
+    }
+
+    @Test
+    void redrivenRecordsThatFailAgainLeaveTheStateWithinItsLimit() {
+        isOrdered = false;
+        backoff = ReleaseBackoff.Mode.FIXED;
+        append(50_000, _ -> "a");
+        run(() -> store.initialize(ID, 1, 50_000, _ -> {}));
+        elect();
+        redrive(0, LongStream.range(0, 30_000).boxed().toArray(Long[]::new));
+        redrive(1, LongStream.range(0, 9_400).mapToObj(each -> 30_001 + 2 * each).toArray(Long[]::new));
+
+        for (List<Long> got = take(); !got.isEmpty(); got = take()) {
+            acknowledge(AcknowledgeType.RELEASE, got.stream().filter(each -> each % 2 == 0).toList());
+            acknowledge(AcknowledgeType.ACCEPT, got.stream().filter(each -> each % 2 == 1).toList());
+        }
+
+        List<ShareState> stored = new ArrayList<>();
+        run(() -> store.read(ID, Integer.MAX_VALUE, result -> stored.add(((ReadResult.Found) result).state())));
+        assertThat(StateBatches.replace(List.of(), stored.getFirst().batches(), 0).size()).isBetween(30_000,
+                38_000);
     }
 
     // ---- order
@@ -357,7 +567,7 @@ class WaitingRecordsTest implements ShareGroupRules {
     @Override
     public DeliveryRules of(String groupId) {
         return new DeliveryRules(LOCK_MS, 10, 2_000, true, true,
-                new ReleaseBackoff(backoff, PAUSE_MS, 60_000),
+                new ReleaseBackoff(backoff, PAUSE_MS, 60_000, 60_000),
                 maxBackingOff, isOrdered);
     }
 

@@ -24,9 +24,9 @@ class ShareLogFormatTest {
             new ShareSnapshot(4, 5, 6, -1, 100, 7, 1_000, 2_000,
                     List.of(new StateBatch(100, 101, DeliveryState.AVAILABLE, 1),
                             new StateBatch(102, 108, DeliveryState.ACKNOWLEDGED, 2),
-                            new StateBatch(110, 110, DeliveryState.ARCHIVING, 5))));
+                            new StateBatch(110, 110, DeliveryState.ARCHIVING, 5)), -1));
     private static final ShareRecord NEW = new ShareRecord.Snapshot(ID,
-            new ShareSnapshot(0, 1, 0, -1, -1, -1, 1_000, 1_000, List.of()));
+            new ShareSnapshot(0, 1, 0, -1, -1, -1, 1_000, 1_000, List.of(), -1));
     private static final ShareRecord UPDATE = new ShareRecord.Update(ID, 4,
             new StateUpdate(-1, 6, 103, 6, List.of(new StateBatch(110, 110, DeliveryState.ARCHIVED, 5))));
     private static final ShareRecord NO_CHANGE = new ShareRecord.Update(ID, 4,
@@ -67,7 +67,7 @@ class ShareLogFormatTest {
 
     @Test
     void theEndOfAPauseIsATaggedFieldThatEarlierReleasesSkip() {
-        StateBatch paused = new StateBatch(110, 111, DeliveryState.AVAILABLE, 2, 1_800_000_000_000L);
+        StateBatch paused = new StateBatch(110, 111, DeliveryState.AVAILABLE, 2, 1_800_000_000_000L, "");
         ShareRecord update = new ShareRecord.Update(ID, 4, new StateUpdate(-1, 6, 103, 6, List.of(paused)));
         assertThat(format.read(format.key(update), value(update))).isEqualTo(update);
 
@@ -83,13 +83,22 @@ class ShareLogFormatTest {
     @Test
     void theEpochOfTheLastWriteIsATaggedFieldThatEarlierReleasesSkip() {
         ShareRecord snapshot = new ShareRecord.Snapshot(ID,
-                new ShareSnapshot(4, 5, 6, 3, 100, 7, 1, 2, List.of()));
+                new ShareSnapshot(4, 5, 6, 3, 100, 7, 1, 2, List.of(), -1));
         assertThat(format.read(format.key(snapshot), value(snapshot))).isEqualTo(snapshot);
 
         FieldReader earlier = new FieldReader(value(snapshot));
         earlier.skip(Short.BYTES + 3 * Integer.BYTES + 3 * Long.BYTES);
         assertThat(earlier.compactCount()).isZero();
         assertThat(earlier.tagged(0, earlier::int32, -1)).isEqualTo(7);
+    }
+
+    @Test
+    void aReasonAChosenPauseAndTheStepOfARedriveAreReadAsTheyWereWritten() {
+        ShareRecord snapshot = new ShareRecord.Snapshot(ID, new ShareSnapshot(4, 5, 6, 3, 100, 7, 1, 2,
+                List.of(new StateBatch(100, 100, DeliveryState.ARCHIVING, 1, 0, "Kein Empfänger"),
+                        new StateBatch(101, 101, DeliveryState.AVAILABLE, 1, -1_800_000_000_000L, "")),
+                9));
+        assertThat(format.read(format.key(snapshot), value(snapshot))).isEqualTo(snapshot);
     }
 
     @Test
@@ -125,8 +134,8 @@ class ShareLogFormatTest {
         StateBatch[] batches = new StateBatch[StateView.MAX_BATCHES];
         for (int i = 0; i < batches.length; i++)
             batches[i] = new StateBatch(2L * i, 2L * i, DeliveryState.AVAILABLE, 1,
-                    i < mostPauses ? 1 : StateBatch.NO_PAUSE);
-        ShareSnapshot largest = new ShareSnapshot(0, 0, 0, 0, 0, 0, 0, 0, List.of(batches));
+                    i < mostPauses ? 1 : StateBatch.NO_PAUSE, "");
+        ShareSnapshot largest = new ShareSnapshot(0, 0, 0, 0, 0, 0, 0, 0, List.of(batches), -1);
         int largestKey = Short.MAX_VALUE + 100;
         assertThat(value(new ShareRecord.Snapshot(ID, largest)).remaining() + largestKey)
                 .isLessThan(1_048_588);

@@ -102,7 +102,7 @@ class ShareStateMachineTest {
     @Test
     void theSizeOfTheStatesFollowsTheirBatches() {
         ShareSnapshot state = new ShareSnapshot(0, 1, 0, 0, 0, 0, 0, 0,
-                List.of(accepted(3, 4), accepted(7, 8)));
+                List.of(accepted(3, 4), accepted(7, 8)), -1);
         ShareStates states = ShareStates.EMPTY.with(new ShareRecord.Snapshot(ID, state), 0);
 
         assertThat(states.bytes()).isEqualTo(StoredShare.bytes(ID, 2));
@@ -117,7 +117,7 @@ class ShareStateMachineTest {
                 .isEqualTo(new ReadResult.Failed(Errors.FENCED_LEADER_EPOCH));
         assertThat(serve(write(1, 5, 10, accepted(10, 11)))).isEqualTo(Errors.NONE);
         assertThat(serve(new StateRequest.Read(ID, 6)))
-                .isEqualTo(new ReadResult.Found(new ShareState(1, 10, List.of(accepted(10, 11)), 5)));
+                .isEqualTo(new ReadResult.Found(new ShareState(1, 10, List.of(accepted(10, 11)), 5, -1)));
         assertThat(serve(write(1, 5, 12))).isEqualTo(Errors.FENCED_LEADER_EPOCH);
         assertThat(stored().writerEpoch()).as("a read is no write").isEqualTo(5);
     }
@@ -155,7 +155,7 @@ class ShareStateMachineTest {
                 .isEqualTo(Errors.FENCED_STATE_EPOCH);
         assertThat(serve(new StateRequest.Initialize(ID, 1, 10, GroupLeadership.UNKNOWN)))
                 .isEqualTo(Errors.NONE);
-        assertThat(stored()).isEqualTo(new ShareState(1, 10, List.of(accepted(10, 11)), 5));
+        assertThat(stored()).isEqualTo(new ShareState(1, 10, List.of(accepted(10, 11)), 5, -1));
 
         assertThat(serve(new StateRequest.Initialize(ID, 2, 4, GroupLeadership.UNKNOWN)))
                 .isEqualTo(Errors.NONE);
@@ -184,8 +184,8 @@ class ShareStateMachineTest {
         begin(1, 10, 5);
         serve(write(1, 5, 4));
         assertThat(stored().startOffset()).isEqualTo(10);
-        serve(new StateRequest.Write(ID, new StateUpdate(1, 5, 4, 1, List.of(accepted(6, 6)), true)));
-        assertThat(stored()).isEqualTo(new ShareState(1, 4, List.of(accepted(6, 6)), 5));
+        serve(new StateRequest.Write(ID, new StateUpdate(1, 5, 4, 1, List.of(accepted(6, 6)), true, -1)));
+        assertThat(stored()).isEqualTo(new ShareState(1, 4, List.of(accepted(6, 6)), 5, -1));
         assertThat(Objects.requireNonNull(log.committed().of(ID)).updates()).isZero();
     }
 
@@ -206,7 +206,7 @@ class ShareStateMachineTest {
 
         log.commit();
         assertThat(written).containsExactly(Errors.NONE);
-        assertThat(read).containsExactly(new ReadResult.Found(new ShareState(1, 12, List.of(), 5)));
+        assertThat(read).containsExactly(new ReadResult.Found(new ShareState(1, 12, List.of(), 5, -1)));
         assertThat(repeated).containsExactly(Errors.NONE);
     }
 

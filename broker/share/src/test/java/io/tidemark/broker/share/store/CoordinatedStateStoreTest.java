@@ -104,12 +104,12 @@ class CoordinatedStateStoreTest {
                 .isEqualTo(Errors.NONE);
         assertThat(this.<ReadResult>resultOf(callback -> store.read(id, 3, callback)))
                 .isEqualTo(new ReadResult.Found(new ShareState(1, ShareState.UNDECIDED, List.of())));
-        StateBatch batch = new StateBatch(12, 14, DeliveryState.AVAILABLE, 5, 1_800_000_000_000L);
+        StateBatch batch = new StateBatch(12, 14, DeliveryState.AVAILABLE, 5, 1_800_000_000_000L, "why");
         assertThat(this.<Errors>resultOf(
                 callback -> store.write(id, new StateUpdate(1, 3, 11, 2, List.of(batch)), callback)))
                 .isEqualTo(Errors.NONE);
         assertThat(this.<ReadResult>resultOf(callback -> store.read(id, 4, callback)))
-                .isEqualTo(new ReadResult.Found(new ShareState(1, 11, List.of(batch), 3)));
+                .isEqualTo(new ReadResult.Found(new ShareState(1, 11, List.of(batch), 3, -1)));
         assertThat(this.<SummaryResult>resultOf(callback -> store.summarize(id, callback)))
                 .isEqualTo(new SummaryResult.Summary(1, 4, 11, 2));
         assertThat(this.<Errors>resultOf(
@@ -127,11 +127,11 @@ class CoordinatedStateStoreTest {
         assertThat(this.<Errors>resultOf(callback -> {
             store.write(id, new StateUpdate(1, 3, 101, 0, List.of()), _ -> {});
             store.write(id, new StateUpdate(1, 3, 102, 0, List.of()), _ -> {});
-            store.write(id, new StateUpdate(1, 3, 40, 0, List.of(), true), _ -> {});
+            store.write(id, new StateUpdate(1, 3, 40, 0, List.of(), true, 7), _ -> {});
             store.write(id, new StateUpdate(1, 3, 41, 0, List.of()), callback);
         })).isEqualTo(Errors.NONE);
         assertThat(this.<ReadResult>resultOf(callback -> store.read(id, 4, callback)))
-                .isEqualTo(new ReadResult.Found(new ShareState(1, 41, List.of(), 3)));
+                .isEqualTo(new ReadResult.Found(new ShareState(1, 41, List.of(), 3, 7)));
     }
 
     @Test

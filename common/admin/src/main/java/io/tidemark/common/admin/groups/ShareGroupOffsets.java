@@ -26,11 +26,6 @@ public final class ShareGroupOffsets {
 
     private ShareGroupOffsets() {}
 
-    /** The group whose committed offsets tell which dead letters of a share group were sent back. */
-    public static String redriveGroup(String group) {
-        return group + "-redrive";
-    }
-
     /**
      * The start of each partition that the group has been assigned; empty where nothing was fetched yet.
      *

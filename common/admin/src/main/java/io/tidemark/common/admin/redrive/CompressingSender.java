@@ -14,7 +14,7 @@ import org.apache.kafka.common.TopicPartition;
  * compressed. So this uses gzip, which every client can read, and zstd only for a batch with a record that is too large
  * otherwise. Owned by one thread.
  */
-final class CompressingSender implements LetterSender, AutoCloseable {
+final class CompressingSender implements RedriveTransactions, AutoCloseable {
     private static final Map<String, Object> USUAL = Map.of(ProducerConfig.COMPRESSION_TYPE_CONFIG, "gzip");
     private static final Map<String, Object> STRONG = Map.of(ProducerConfig.COMPRESSION_TYPE_CONFIG, "zstd",
             ProducerConfig.COMPRESSION_ZSTD_LEVEL_CONFIG, 15);
@@ -40,15 +40,15 @@ final class CompressingSender implements LetterSender, AutoCloseable {
     }
 
     @Override
-    public Map<RestoredRecord, String> send(List<RestoredRecord> records, TopicPartition letters,
-            OffsetAndMetadata progress) throws CommandException {
+    public Map<RestoredRecord, String> commit(List<RestoredRecord> records,
+            Map<TopicPartition, OffsetAndMetadata> progress) throws CommandException {
         TransactionalSender usual = new TransactionalSender(producer, group);
-        Map<RestoredRecord, String> refused = usual.send(records, letters, progress);
+        Map<RestoredRecord, String> refused = usual.send(records, progress);
         if (!usual.wasTooLarge())
             return refused;
         // Each change directly follows the end of a transaction, which has shown that no other run has taken over.
         changeTo(STRONG);
-        refused = new TransactionalSender(producer, group).send(records, letters, progress);
+        refused = new TransactionalSender(producer, group).send(records, progress);
         changeTo(USUAL);
         return refused;
     }

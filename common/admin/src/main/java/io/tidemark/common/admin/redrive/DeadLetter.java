@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param place where the dead letter itself is
  * @param origin where the record came from
  * @param deliveries how often it was delivered
- * @param reason why it was given up; may be empty
+ * @param reason why it was given up, in the words of the broker and then of the consumer; may be empty
  */
 record DeadLetter(ConsumerRecord<byte[], byte[]> record, RecordPlace place, RecordPlace origin, String group,
         int deliveries, String reason) {
@@ -30,12 +30,14 @@ record DeadLetter(ConsumerRecord<byte[], byte[]> record, RecordPlace place, Reco
     private static final String GROUP = HEADERS + "group";
     private static final String DELIVERIES = HEADERS + "delivery.count";
     private static final String REASON = HEADERS + "message";
+    private static final String CONSUMERS_REASON = HEADERS + "reason";
 
     private static final Pattern TOPIC_NAME = Pattern.compile("[A-Za-z0-9._-]{1,249}");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,19}");
 
-    /** The most characters of a reason that are kept. */
+    /** The most characters that are kept of the broker's reason, and of the consumer's. */
     private static final int MAX_REASON = 300;
+    private static final int MAX_CONSUMERS_REASON = 1_000;
 
     /** Parses the headers; each must be there once, except for the reason. */
     static DeadLetter parse(ConsumerRecord<byte[], byte[]> record) throws MalformedLetter {
@@ -94,10 +96,16 @@ record DeadLetter(ConsumerRecord<byte[], byte[]> record, RecordPlace place, Reco
     }
 
     private static String reason(ConsumerRecord<byte[], byte[]> record) throws MalformedLetter {
-        Header header = only(record, REASON);
+        String ofConsumer = reason(record, CONSUMERS_REASON, MAX_CONSUMERS_REASON);
+        return reason(record, REASON, MAX_REASON) + (ofConsumer.isEmpty() ? "" : " " + ofConsumer);
+    }
+
+    private static String reason(ConsumerRecord<byte[], byte[]> record, String name, int max)
+            throws MalformedLetter {
+        Header header = only(record, name);
         if (header == null || header.value() == null)
             return "";
         String reason = new String(header.value(), StandardCharsets.UTF_8);
-        return reason.length() <= MAX_REASON ? reason : reason.substring(0, MAX_REASON) + "...";
+        return reason.length() <= max ? reason : reason.substring(0, max) + "...";
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.common.admin.redrive;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
+import io.tidemark.common.id.RedriveGroup;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 record HandledLetters(HandledOffsets offsets, List<RedrivePass> passes) {
     /** Begins metadata that has only offsets; releases without passes read it, too. */
-    private static final String OFFSETS = "redriven:";
+    private static final String OFFSETS = RedriveGroup.MARK + ":";
 
-    private static final String PASSES = "redriven-by-filter:";
+    private static final String PASSES = RedriveGroup.MARK + "-by-filter:";
 
     /** The bound on decompressed metadata, which anybody can write who may commit offsets of the group. */
     private static final int MAX_BYTES = 16 << 20;
@@ -44,10 +45,9 @@ record HandledLetters(HandledOffsets offsets, List<RedrivePass> passes) {
 
     // ---- writing
 
+    /** The metadata is never empty, since the brokers recognize the progress by it. */
     OffsetAndMetadata toCommit() {
         List<RedrivePass> needed = passes.stream().filter(each -> each.to() > offsets.next()).toList();
-        if (needed.isEmpty() && !offsets.hasGaps())
-            return new OffsetAndMetadata(offsets.next());
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DeflaterOutputStream compressed = new DeflaterOutputStream(bytes)) {
             CodedOutputStream out = CodedOutputStream.newInstance(compressed);

@@ -57,11 +57,6 @@ final class HandledOffsets {
         return range == null ? offset : Math.max(offset, range.getValue());
     }
 
-    /** Whether some offsets behind the first one that is not handled are. */
-    boolean hasGaps() {
-        return !ends.isEmpty();
-    }
-
     /** Adds what another one has from an offset on, and what it has before its first gap. */
     void addFrom(long offset, HandledOffsets other) {
         add(next, other.next);

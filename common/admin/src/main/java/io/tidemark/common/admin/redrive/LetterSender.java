@@ -12,7 +12,7 @@ interface LetterSender {
      * Sends records, and stores with them that their dead letters are handled: all of it happens, or nothing.
      *
      * @param progress what is handled in the dead letters' partition, once this is done
-     * @return the records that their topics refuse, each with the reason; if there are any, nothing has happened
+     * @return the records that cannot be sent, each with the reason; if there are any, nothing has happened
      */
     Map<RestoredRecord, String> send(List<RestoredRecord> records, TopicPartition letters,
             OffsetAndMetadata progress) throws CommandException;

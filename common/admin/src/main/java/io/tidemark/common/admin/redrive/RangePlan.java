@@ -5,10 +5,10 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.Position;
 import io.tidemark.common.admin.groups.GroupOffsets;
-import io.tidemark.common.admin.groups.ShareGroupOffsets;
 import io.tidemark.common.admin.redrive.RedriveLoop.LetterRange;
 import io.tidemark.common.admin.text.ShellWord;
 import io.tidemark.common.admin.text.Wording;
+import io.tidemark.common.id.RedriveGroup;
 import io.tidemark.common.port.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ final class RangePlan {
             HandledLetters handled = progress.getOrDefault(each,
                     HandledLetters.before(Objects.requireNonNull(starts.get(each))));
             if (handled.offsets().next() > Objects.requireNonNull(latest.get(each)))
-                throw new CommandException("The group '" + ShareGroupOffsets.redriveGroup(group)
+                throw new CommandException("The group '" + RedriveGroup.of(group)
                         + "' is beyond the end of " + each + ", which has lost records; " + decision(each));
             ranges.add(new LetterRange(each, Objects.requireNonNull(firsts.get(each)),
                     Objects.requireNonNull(ends.get(each)), handled));
@@ -94,7 +94,7 @@ final class RangePlan {
 
     private String decision(TopicPartition letters) {
         return "say where to go on with 'tidemark groups reset "
-                + ShellWord.of(ShareGroupOffsets.redriveGroup(group))
+                + ShellWord.of(RedriveGroup.of(group))
                 + " --topic "
                 + letters.topic() + " --to POSITION', such as earliest or 7d";
     }
@@ -106,7 +106,7 @@ final class RangePlan {
      */
     private Map<TopicPartition, HandledLetters> progress(List<TopicPartition> partitions, boolean isStable)
             throws CommandException {
-        String progressGroup = ShareGroupOffsets.redriveGroup(group);
+        String progressGroup = RedriveGroup.of(group);
         Map<TopicPartition, HandledLetters> progress = new HashMap<>();
         ListConsumerGroupOffsetsResult request = clusterClient.admin().listConsumerGroupOffsets(
                 Map.of(progressGroup, new ListConsumerGroupOffsetsSpec().topicPartitions(partitions)),

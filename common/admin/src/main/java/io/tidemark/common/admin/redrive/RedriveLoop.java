@@ -1,8 +1,8 @@
 package io.tidemark.common.admin.redrive;
 
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.admin.groups.ShareGroupOffsets;
 import io.tidemark.common.admin.text.ShellWord;
+import io.tidemark.common.id.RedriveGroup;
 import io.tidemark.common.port.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,8 +42,12 @@ public final class RedriveLoop {
     record Services(Consumer<byte[], byte[]> letters, OriginalRecords originals, OriginTopics topics,
             LetterSender sender, Clock clock) {}
 
-    /** Which dead letters to send: those of a group that pass a filter, and how many. */
-    public record Wanted(String group, LetterFilter filter, long max) {}
+    /**
+     * Which dead letters to send: those of a group that pass a filter, and how many.
+     *
+     * @param mayAppend whether a record that cannot go to the group alone is appended to its topic
+     */
+    public record Wanted(String group, LetterFilter filter, long max, boolean mayAppend) {}
 
     private final Services services;
     private final Wanted wanted;
@@ -255,19 +259,18 @@ public final class RedriveLoop {
             }
             refused.forEach((record, reason) -> {
                 progress.refused(record.letter());
-                report.skipped(record.letter().record(), record.letter(),
-                        "its topic refuses the record: " + reason);
+                report.skipped(record.letter().record(), record.letter(), reason);
             });
             accepted.removeAll(refused.keySet());
         }
     }
 
     private CommandException noRoom(TopicPartition partition) {
-        String progress = ShareGroupOffsets.redriveGroup(wanted.group());
+        String progress = RedriveGroup.of(wanted.group());
         return new CommandException("It ends here: there is no room to remember which dead letters of "
                 + partition
-                + " are sent, after runs with many different filters, or with many records that their"
-                + " topics refuse. Send the others without a filter; or give them up with 'tidemark groups reset "
+                + " are sent, after runs with many different filters, or with many records that were"
+                + " skipped. Send the others without a filter; or give them up with 'tidemark groups reset "
                 + ShellWord.of(progress) + " --topic " + partition.topic() + ":" + partition.partition()
                 + " --to OFFSET'; or raise " + OffsetStorage.MAX_METADATA + " of the brokers");
     }

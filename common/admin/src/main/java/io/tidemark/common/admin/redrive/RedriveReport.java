@@ -38,6 +38,9 @@ public final class RedriveReport {
     private long read;
     private long sent;
     private long skipped;
+    private long resumed;
+    private long appended;
+    private long needingAppend;
 
     /** What the letters of a row have in common: topic and reason, or the reason why they were skipped. */
     private record Row(String topic, String reason) {}
@@ -68,6 +71,30 @@ public final class RedriveReport {
     /** The number of dead letters that were skipped because of a problem. */
     public long skipped() {
         return skipped;
+    }
+
+    /** The number of sent records that were appended to their topics, or would be. */
+    public long appended() {
+        return appended;
+    }
+
+    void appended(int records) {
+        appended += records;
+    }
+
+    /** The number of skipped dead letters whose records can only be appended. */
+    public long needingAppend() {
+        return needingAppend;
+    }
+
+    void needAppending(int records) {
+        needingAppend += records;
+    }
+
+    /** Counts records whose letters an interrupted run has handled. */
+    void resumed(long records) {
+        resumed += records;
+        sent += records;
     }
 
     /** Notes how many more dead letters were read. */
@@ -119,14 +146,17 @@ public final class RedriveReport {
 
     /** Prints the counts for people. */
     public void print(PrintWriter out) {
-        if (!sentRows.isEmpty()) {
+        if (sent > 0) {
             out.println((dryRun ? "This would send " : "Sent ") + ConsoleText.count(sent, "record") + ":");
             Table table = new Table("TOPIC", "RECORDS", "OLDEST", "REASON");
             sentRows.forEach((row, count) -> table.row(row.topic(), count.letters,
                     Wording.duration(Math.max(0, clock.wallMs() - count.oldestMs)), row.reason()));
+            if (resumed > 0)
+                table.row("(of an interrupted run)", resumed, "", "");
             table.print(out, "  ");
-            if (dryRun)
-                out.println("Every group that reads these topics would get the records again.");
+            out.println(appended == 0 ? "No other group or consumer gets them."
+                    : (dryRun ? "This would append " : "Appended ") + ConsoleText.number(appended)
+                            + " of them to their topics, where every group and consumer gets them again.");
         }
         if (!skippedRows.isEmpty()) {
             out.println("Skipped " + ConsoleText.count(skipped, "dead letter") + ":");

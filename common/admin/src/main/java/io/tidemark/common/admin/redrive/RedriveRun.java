@@ -4,16 +4,18 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.Position;
 import io.tidemark.common.admin.cluster.TopicPartitions;
-import io.tidemark.common.admin.groups.ShareGroupOffsets;
+import io.tidemark.common.admin.groups.GroupOffsets;
 import io.tidemark.common.admin.redrive.RedriveLoop.LetterRange;
 import io.tidemark.common.admin.redrive.RedriveLoop.Services;
 import io.tidemark.common.admin.redrive.RedriveLoop.Wanted;
+import io.tidemark.common.id.RedriveGroup;
 import io.tidemark.common.port.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -87,7 +89,7 @@ public final class RedriveRun {
 
     private void run(List<TopicPartition> letters, OriginTopics origins,
             RedriveReport report) throws CommandException {
-        String progressGroup = ShareGroupOffsets.redriveGroup(wanted.group());
+        String progressGroup = RedriveGroup.of(wanted.group());
         try (Consumer<byte[], byte[]> forLetters = clusterClient.consumer(
                 with(CONSUMER, Map.of(ConsumerConfig.GROUP_ID_CONFIG, progressGroup,
                         ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed")),
@@ -96,8 +98,7 @@ public final class RedriveRun {
                         DEFAULTS)) {
             OriginalRecords originals = new OriginalRecords(forOriginals, clock);
             if (!isSending) {
-                run(letters,
-                        new Services(forLetters, originals, origins, (_, _, _) -> Map.of(), clock), report);
+                run(letters, new Services(forLetters, originals, origins, sender(null, report), clock), report);
                 return;
             }
             Map<String, Object> settings = with(PRODUCER,
@@ -106,13 +107,24 @@ public final class RedriveRun {
                     compression -> clusterClient.producer(with(settings, compression), Map.of()),
                     forLetters.groupMetadata())) {
                 sender.begin();
-                run(letters, new Services(forLetters, originals, origins, sender, clock), report);
+                run(letters, new Services(forLetters, originals, origins, sender(sender, report), clock), report);
             }
         } catch (ProducerFencedException | InvalidProducerEpochException e) {
             throw new CommandException("Another 'groups redrive " + wanted.group() + "' has taken over", e);
         } catch (KafkaException e) {
             throw clusterClient.failure(e);
         }
+    }
+
+    /** Returns the sender, once it has completed what an interrupted run has left. */
+    private LetterSender sender(@Nullable RedriveTransactions transactions, RedriveReport report)
+            throws CommandException {
+        TargetedSender sender = new TargetedSender(new RedriveLeaders(clusterClient, wanted.group(), clock),
+                transactions, wanted.mayAppend(), report);
+        sender.resume(GroupOffsets.await(clusterClient,
+                clusterClient.admin().listConsumerGroupOffsets(RedriveGroup.of(wanted.group()),
+                        new ListConsumerGroupOffsetsOptions().requireStable(isSending))));
+        return sender;
     }
 
     private static Map<String, Object> with(Map<String, Object> settings, Map<String, Object> more) {

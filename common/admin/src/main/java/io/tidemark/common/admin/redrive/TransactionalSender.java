@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Sends each batch in a transaction, which commits the progress as an offset of a group of its own. Throws the
  * exceptions of Kafka's producer. Owned by one thread.
  */
-final class TransactionalSender implements LetterSender {
+final class TransactionalSender {
     private final Producer<byte[], byte[]> producer;
     private final ConsumerGroupMetadata group;
     private boolean wasTooLarge;
@@ -37,13 +37,13 @@ final class TransactionalSender implements LetterSender {
         this.group = group;
     }
 
-    @Override
-    public Map<RestoredRecord, String> send(List<RestoredRecord> records, TopicPartition letters,
-            OffsetAndMetadata progress) {
+    /** As {@link RedriveTransactions#commit}. */
+    Map<RestoredRecord, String> send(List<RestoredRecord> records,
+            Map<TopicPartition, OffsetAndMetadata> progress) {
         producer.beginTransaction();
         Map<RestoredRecord, String> refused = send(records);
         if (refused.isEmpty()) {
-            producer.sendOffsetsToTransaction(Map.of(letters, progress), group);
+            producer.sendOffsetsToTransaction(progress, group);
             producer.commitTransaction();
         } else {
             producer.abortTransaction();

@@ -3,6 +3,7 @@ package io.tidemark.common.admin.redrive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.common.id.RedriveGroup;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Random;
@@ -41,7 +42,8 @@ class HandledOffsetsTest {
         HandledOffsets handled = new HandledOffsets(5);
         handled.add(7, 9);
         handled.add(5, 7);
-        assertThat(committed(handled)).isEqualTo(new OffsetAndMetadata(9));
+        assertThat(committed(handled)).isEqualTo(new OffsetAndMetadata(9, "redriven:eJwDAAAAAAE"))
+                .isEqualTo(HandledLetters.of(new OffsetAndMetadata(9)).toCommit());
     }
 
     @Test
@@ -58,7 +60,7 @@ class HandledOffsetsTest {
     @Test
     void theMetadataOfOthersIsRefused() {
         String ours = committed(new HandledOffsets(0)).metadata();
-        assertThat(ours).isEmpty();
+        assertThat(ours).startsWith(RedriveGroup.MARK);
         HandledOffsets handled = new HandledOffsets(0);
         handled.add(3, 5);
         String damaged = committed(handled).metadata().replaceAll("..$", "");

@@ -54,7 +54,7 @@ class RedriveLoopTest {
             for (RestoredRecord each : records) {
                 String reason = refused.get(each.letter().origin().offset());
                 if (reason != null)
-                    notTaken.put(each, reason);
+                    notTaken.put(each, "its topic refuses the record: " + reason);
             }
             if (notTaken.isEmpty()) {
                 records.forEach(each -> origins.add(each.letter().origin().offset()));
@@ -88,7 +88,7 @@ class RedriveLoopTest {
         new RedriveLoop(
                 new Services(letters, new OriginalRecords(originals, clock),
                         new OriginTopics(Map.of("orders", 2, "gone", 0)), destination, clock),
-                new Wanted("pack", new LetterFilter(Set.of(), reason, key), max), maxMetadata, report)
+                new Wanted("pack", new LetterFilter(Set.of(), reason, key), max, false), maxMetadata, report)
                 .run(List.of(new LetterRange(LetterFixture.LETTERS, 0,
                         Objects.requireNonNull(letters.endOffsets(List.of(LetterFixture.LETTERS))
                                 .get(LetterFixture.LETTERS)),
@@ -130,7 +130,7 @@ class RedriveLoopTest {
             destination.transactionsLeft = Integer.MAX_VALUE;
             run();
             assertThat(destination.origins).as("seed %d", seed).hasSize(count).doesNotHaveDuplicates();
-            assertThat(destination.progress).isEqualTo(new OffsetAndMetadata(count));
+            assertThat(destination.progress).isEqualTo(HandledLetters.before(count).toCommit());
         }
     }
 
@@ -185,7 +185,7 @@ class RedriveLoopTest {
                 LetterFixture.letter(1, 5, "poison"), LetterFixture.letter(2, 4, "poison")));
         assertThat(run().skipped()).isZero();
         assertThat(destination.origins).containsExactly(4L, 5L);
-        assertThat(destination.progress).isEqualTo(new OffsetAndMetadata(3));
+        assertThat(destination.progress).isEqualTo(HandledLetters.before(3).toCommit());
     }
 
     @Test
@@ -227,7 +227,7 @@ class RedriveLoopTest {
         assertThat(ofKey).isBetween(5_000L, 5_700L);
         assertThat(run().sent()).isEqualTo(40_000 - poisons - ofKey);
         assertThat(destination.origins).doesNotHaveDuplicates();
-        assertThat(destination.progress).isEqualTo(new OffsetAndMetadata(40_000));
+        assertThat(destination.progress).isEqualTo(HandledLetters.before(40_000).toCommit());
     }
 
     @Test

@@ -69,6 +69,13 @@ class RestoredRecordTest {
     }
 
     @Test
+    void aRecordFromTheFutureIsStillInTheLogIfItsLetterHasTheSameContent() throws Exception {
+        long later = LetterFixture.LETTER_TIME_MS + RestoredRecord.MAX_CLOCK_DIFFERENCE_MS + 1;
+        assertThat(RestoredRecord.of(letter("k", "v"), original("v", later)).isInLog()).isTrue();
+        assertThat(RestoredRecord.of(letter("k", "v"), original("another", later)).isInLog()).isFalse();
+    }
+
+    @Test
     void aForgedCopyIsNotSent() {
         assertThatThrownBy(() -> RestoredRecord.of(letter("k", "forged"), original("v", 0)))
                 .hasMessage("its copy differs from the record in orders-1");

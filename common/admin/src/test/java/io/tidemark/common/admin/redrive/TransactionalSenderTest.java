@@ -16,6 +16,7 @@ import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.clients.producer.RoundRobinPartitioner;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class TransactionalSenderTest {
-    private static final OffsetAndMetadata PROGRESS = new OffsetAndMetadata(8, "redriven:x");
+    private static final Map<TopicPartition, OffsetAndMetadata> PROGRESS = Map.of(LetterFixture.LETTERS,
+            new OffsetAndMetadata(8, "redriven:x"));
 
     /** The value of a record that its topic refuses. */
     private byte @Nullable [] tooLarge;
@@ -54,13 +56,13 @@ class TransactionalSenderTest {
 
     @Test
     void recordsAndProgressAreOneTransaction() throws Exception {
-        assertThat(sender.send(List.of(restored(6, "v"), restored(7, "w")), LetterFixture.LETTERS, PROGRESS))
+        assertThat(sender.send(List.of(restored(6, "v"), restored(7, "w")), PROGRESS))
                 .isEmpty();
         assertThat(producer.commitCount()).isEqualTo(1);
         assertThat(producer.history()).hasSize(2);
         assertThat(producer.consumerGroupOffsetsHistory()).singleElement()
                 .satisfies(groups -> assertThat(groups.values()).singleElement()
-                        .isEqualTo(Map.of(LetterFixture.LETTERS, PROGRESS)));
+                        .isEqualTo(PROGRESS));
     }
 
     @Test
@@ -87,7 +89,7 @@ class TransactionalSenderTest {
         compressing.begin();
 
         for (String value : List.of("v", "large", "w"))
-            assertThat(compressing.send(List.of(restored(6, value)), LetterFixture.LETTERS, PROGRESS))
+            assertThat(compressing.commit(List.of(restored(6, value)), PROGRESS))
                     .isEmpty();
 
         assertThat(committedWith).containsExactly("gzip", "zstd", "gzip");
@@ -97,12 +99,11 @@ class TransactionalSenderTest {
     void withARefusedRecordNothingIsCommitted() throws Exception {
         tooLarge = LetterFixture.bytes("large");
         RestoredRecord refused = restored(7, "large");
-        assertThat(sender.send(List.of(restored(6, "v"), refused, restored(8, "w")), LetterFixture.LETTERS,
-                PROGRESS)).isEqualTo(Map.of(refused, "larger than 5 bytes"));
+        assertThat(sender.send(List.of(restored(6, "v"), refused, restored(8, "w")), PROGRESS)).isEqualTo(Map.of(refused, "larger than 5 bytes"));
         assertThat(producer.transactionAborted()).isTrue();
         assertThat(producer.history()).isEmpty();
         assertThat(producer.consumerGroupOffsetsHistory()).isEmpty();
-        assertThat(sender.send(List.of(restored(6, "v"), restored(8, "w")), LetterFixture.LETTERS, PROGRESS))
+        assertThat(sender.send(List.of(restored(6, "v"), restored(8, "w")), PROGRESS))
                 .isEmpty();
         assertThat(producer.history()).hasSize(2);
     }
@@ -111,7 +112,7 @@ class TransactionalSenderTest {
     void anyOtherFailureEndsTheCommand() throws Exception {
         List<RestoredRecord> records = List.of(restored(6, "v"));
         producer.sendException = new TimeoutException("no leader");
-        assertThatThrownBy(() -> sender.send(records, LetterFixture.LETTERS, PROGRESS))
+        assertThatThrownBy(() -> sender.send(records, PROGRESS))
                 .isInstanceOf(TimeoutException.class);
         assertThat(producer.commitCount()).isZero();
     }

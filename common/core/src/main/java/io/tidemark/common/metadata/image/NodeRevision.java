@@ -21,6 +21,9 @@ public final class NodeRevision {
     /** From this revision on, only those who may read its source may read an automatic dead-letter topic. */
     public static final int WITH_DEAD_LETTER_RIGHTS = 2;
 
+    /** From this revision on, the state of share groups has the steps of redrives, chosen pauses and reasons. */
+    public static final int WITH_REDRIVE_AND_NOTES = 2;
+
     /** The revision of this release. */
     static final int CURRENT = 2;
 

@@ -146,7 +146,8 @@ final class ConfigAlteration {
                     .or(() -> topicConfigs.refuseChange(target.resource().name(),
                             image.configs().of(target.resource()).values(),
                             result));
-            case GROUP -> GroupRules.problem(result, context.config())
+            case GROUP -> GroupRules.problem(result, new DynamicBrokerConfig(context.config(), Map.of(),
+                    image.configs().of(ConfigResource.CLUSTER_DEFAULT).values()))
                     .map(problem -> new Refusal(Errors.INVALID_CONFIG, problem));
             case BROKER -> refuseForOne(event).or(() -> refuseOfBroker(target.resource(), result));
             case CLUSTER_DEFAULT -> refuseOfBroker(target.resource(), result);

@@ -1,6 +1,6 @@
 package io.tidemark.controller.decision.config;
 
-import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.Parsed;
@@ -14,7 +14,7 @@ final class GroupRules {
     private GroupRules() {}
 
     /** Returns what is invalid, in a sentence; empty if nothing is. */
-    static Optional<String> problem(Map<String, String> group, NodeConfig node) {
+    static Optional<String> problem(Map<String, String> group, DynamicBrokerConfig node) {
         List<ConfigKey<?>> keys = DynamicConfigKeys.GROUP.all();
         return Stream.concat(
                 keys.stream().filter(key -> group.containsKey(key.name()))
@@ -24,10 +24,10 @@ final class GroupRules {
     }
 
     private static Optional<String> limitsProblem(ConfigKey<?> key, ConfigKey.Limits limits,
-            Map<String, String> group, NodeConfig node) {
+            Map<String, String> group, DynamicBrokerConfig node) {
         int value = value(key, group, node);
-        int min = limits.min().map(node::get).orElse(0);
-        int max = node.get(limits.max());
+        int min = limits.min().map(node::currentValue).orElse(0);
+        int max = node.currentValue(limits.max());
         if (value >= min && value <= max)
             return Optional.empty();
         return Optional.of(key + " is " + value + ", but the brokers let groups choose from " + min
@@ -36,7 +36,7 @@ final class GroupRules {
     }
 
     private static Optional<String> orderProblem(ConfigKey<?> low, ConfigKey<?> high,
-            Map<String, String> group, NodeConfig node) {
+            Map<String, String> group, DynamicBrokerConfig node) {
         int lowValue = value(low, group, node);
         int highValue = value(high, group, node);
         if (lowValue < highValue)
@@ -46,10 +46,10 @@ final class GroupRules {
     }
 
     /** Returns the group's value; if there is none that can be parsed, the broker's. */
-    private static int value(ConfigKey<?> key, Map<String, String> group, NodeConfig node) {
+    private static int value(ConfigKey<?> key, Map<String, String> group, DynamicBrokerConfig node) {
         String text = group.get(key.name());
         if (text != null && key.parse(text) instanceof Parsed.Good<?>(Integer value))
             return value;
-        return (Integer) node.get(key);
+        return (Integer) node.currentValue(key);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.read.ReadOptions;
+import io.tidemark.broker.share.partition.AcknowledgeType;
 import io.tidemark.testing.fuzz.FuzzInput;
 import io.tidemark.testing.fuzz.FuzzTarget;
 import java.util.List;
@@ -23,6 +24,8 @@ public final class QueueBodyFuzzer implements FuzzTarget {
                         "{\"topic\":\"t\",\"max_records\":5,\"timeout\":0,\"format\":\"json\"}"
                                 .getBytes(UTF_8)),
                 FuzzInput.of(1, ("{\"receipts\":[\"" + receipt + "\"]}").getBytes(UTF_8)),
+                FuzzInput.of(1, "{\"receipts\":[],\"delay_ms\":5000}".getBytes(UTF_8)),
+                FuzzInput.of(3, "{\"receipts\":[],\"reason\":\"no such \\u00e9\"}".getBytes(UTF_8)),
                 FuzzInput.of(2, receipt.getBytes(UTF_8)));
     }
 
@@ -30,11 +33,11 @@ public final class QueueBodyFuzzer implements FuzzTarget {
     public boolean accepts(byte[] input) {
         FuzzInput in = new FuzzInput(input);
         try {
-            switch (in.index(3)) {
+            switch (in.index(4)) {
                 case 0 -> assertThat(QueueBodies.receive(in.rest()).options().maxRecords()).isBetween(1,
                         ReadOptions.MAX_RECORDS);
-                case 1 ->
-                    assertThat(QueueBodies.receipts(in.rest(), GROUP)).allMatch(each -> each.offset() >= 0);
+                case 1 -> checkSettle(in.rest(), AcknowledgeType.RELEASE);
+                case 3 -> checkSettle(in.rest(), AcknowledgeType.REJECT);
                 default -> {
                     return acceptsReceipt(new String(in.rest(), UTF_8));
                 }
@@ -44,6 +47,12 @@ public final class QueueBodyFuzzer implements FuzzTarget {
             assertThat(refused.status()).isBetween(400, 422);
             return false;
         }
+    }
+
+    private static void checkSettle(byte[] input, AcknowledgeType type) {
+        QueueBodies.SettleBody body = QueueBodies.settle(input, GROUP, type);
+        assertThat(body.receipts()).allMatch(each -> each.offset() >= 0);
+        assertThat(body.note().delayMs().orElse(0)).isNotNegative();
     }
 
     private static boolean acceptsReceipt(String text) {

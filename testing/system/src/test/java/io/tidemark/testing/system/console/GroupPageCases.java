@@ -124,9 +124,9 @@ class GroupPageCases extends PageCases {
         }
 
         browser.click("Dead letters").reloadUntil("This would send 1 record").confirm("workers")
-                .click("Redrive").await("Sent 1 record")
+                .click("Redrive").await("Sent 1 record", "No other group or consumer gets them")
                 .click("Look for more").await("No dead letters").open("records?topic=jobs&text=poison")
-                .reloadUntil("2 records");
+                .reloadUntil("1 record");
     }
 
     @Test

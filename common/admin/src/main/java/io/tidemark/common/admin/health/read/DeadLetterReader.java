@@ -4,12 +4,14 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.ResourceSettings;
+import io.tidemark.common.admin.groups.GroupOffsets;
 import io.tidemark.common.admin.groups.LetterTopics;
-import io.tidemark.common.admin.groups.ShareGroupOffsets;
 import io.tidemark.common.admin.health.ObservedLetters;
 import io.tidemark.common.admin.health.ObservedPartition;
+import io.tidemark.common.admin.redrive.RedriveStep;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.id.AutomaticLetterTopic;
+import io.tidemark.common.id.RedriveGroup;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -20,8 +22,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
@@ -129,22 +133,30 @@ final class DeadLetterReader {
         if (partitions.isEmpty())
             return List.of();
         Map<TopicPartition, Long> starts = log.available(partitions, OffsetSpec.earliest()).offsets();
-        Map<TopicPartition, Long> handled = groupId == null ? Map.of() : handled(groupId);
+        Map<TopicPartition, OffsetAndMetadata> handled = groupId == null ? Map.of() : handled(groupId);
         Map<String, Long> waiting = new TreeMap<>();
         partitions.forEach(each -> waiting.put(each.topic(), 0L));
         log.available(starts.keySet(), OffsetSpec.latest()).offsets().forEach((partition, end) -> {
             long first = Math.max(Objects.requireNonNull(starts.get(partition)),
-                    handled.getOrDefault(partition, 0L));
+                    handled.getOrDefault(partition, new OffsetAndMetadata(0)).offset());
             waiting.merge(partition.topic(), Math.max(0, end - first), Long::sum);
+        });
+        // The letters of an interrupted step count as handled, but their records have not been delivered again.
+        RedriveStep.incomplete(handled).forEach((source, step) -> {
+            String automatic = AutomaticLetterTopic.of(source.topic(), String.valueOf(groupId)).name();
+            waiting.merge(waiting.containsKey(automatic) ? automatic : partitions.getLast().topic(),
+                    (long) step.offsets().size(), Long::sum);
         });
         return waiting.entrySet().stream()
                 .map(each -> new ObservedLetters(groupId, each.getKey(), each.getValue())).toList();
     }
 
     /** A client that may describe a share group often lacks that right for the group of its redrives. */
-    private Map<TopicPartition, Long> handled(String groupId) throws CommandException {
+    private Map<TopicPartition, OffsetAndMetadata> handled(String groupId) throws CommandException {
         try {
-            return GroupReader.committed(clusterClient, ShareGroupOffsets.redriveGroup(groupId));
+            return GroupOffsets.await(clusterClient, clusterClient.admin().listConsumerGroupOffsets(
+                    RedriveGroup.of(groupId),
+                    new ListConsumerGroupOffsetsOptions().timeoutMs(ClusterReader.RESPONSE_TIMEOUT_MS)));
         } catch (CommandException e) {
             if (e.getCause() instanceof GroupAuthorizationException)
                 return Map.of();

@@ -18,6 +18,7 @@ import io.tidemark.common.admin.health.read.Explainer;
 import io.tidemark.common.admin.health.read.ShareGroupReader;
 import io.tidemark.common.admin.redrive.BoundedRedrive;
 import io.tidemark.common.id.AutomaticLetterTopic;
+import io.tidemark.common.id.RedriveGroup;
 import io.tidemark.common.system.SystemClock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +50,9 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.apache.kafka.common.requests.ListGroupsRequest;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -205,6 +209,10 @@ class QueuesOverHttpTest {
             node.admin.alterConsumerGroupOffsets("app-redrive", offsets).all().get();
 
             assertThat(groups()).contains("app-redrive").doesNotContain("old-redrive");
+            ListGroupsRequestData ofMirror = new ListGroupsRequestData();
+            ofMirror.unknownTaggedFields().add(new RawTaggedField(RedriveGroup.LIST_TAG, new byte[0]));
+            assertThat(cluster.send(cluster.brokers().iterator().next(),
+                    new ListGroupsRequest(ofMirror, (short) 5)).data().toString()).contains("old-redrive");
             node.admin.deleteConsumerGroups(List.of("app-redrive")).all().get();
             assertThat(redrive(cluster, "old").records()).isOne();
             assertThat(texts(receive(ROOT, "old", 5, PATIENT_MS).get().ok())).containsExactly("due");

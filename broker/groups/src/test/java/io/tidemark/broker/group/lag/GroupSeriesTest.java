@@ -8,6 +8,7 @@ import io.tidemark.broker.group.state.GroupLogFormat;
 import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.broker.group.state.StoredGroup;
+import io.tidemark.common.id.AutomaticLetterTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.MetadataRecord;
@@ -49,6 +50,16 @@ class GroupSeriesTest {
         for (GroupRecord record : records)
             state = format.replay(state, record);
         return state;
+    }
+
+    @Test
+    void theProgressOfARedriveHasNoSeries() {
+        String letters = AutomaticLetterTopic.of("orders", "g").name();
+        List<String> ids = new ArrayList<>();
+        new CommittedOffsets(List.of(groups(committed("g-redrive", letters, 0, 1, ORDERS),
+                committed("h-redrive", letters, 0, 1, ORDERS))), image())
+                .forEachGroup(each -> ids.add(each.id()));
+        assertThat(ids).containsExactly("h-redrive");
     }
 
     private List<String> lines() {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.coordinator.RecordExpiry;
 import io.tidemark.broker.coordinator.SteppedMachine.Log;
+import io.tidemark.common.id.AutomaticLetterTopic;
+import io.tidemark.common.id.RedriveGroup;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import java.util.ArrayList;
@@ -37,6 +39,29 @@ class OffsetExpiryTest {
         offsets.mirrored.clear();
         offsets.runtime.passMs(CHECK_INTERVAL_MS);
         assertThat(offsets.offset("g", "t", 0)).isEqualTo(-1);
+    }
+
+    @Test
+    void theProgressOfARedriveNeitherExpiresNorGoesWithAGroup() {
+        String letters = AutomaticLetterTopic.of("t", "g").name();
+        offsets.committed("g-redrive", letters, 0, 5);
+        offsets.committed("h-redrive", letters, 0, 5);
+        OffsetCommitRequestData marked = OffsetsFixture.commitOf("i-redrive", "dlq.own", 0, 6);
+        marked.topics().getFirst().partitions().getFirst().setCommittedMetadata(RedriveGroup.MARK);
+        offsets.commit(marked);
+
+        offsets.runtime.passMs(3 * RETENTION_MS);
+
+        assertThat(offsets.offset("h-redrive", letters, 0)).as("not the letters of h").isEqualTo(-1);
+        assertThat(offsets.offset("i-redrive", "dlq.own", 0)).isEqualTo(6);
+        assertThat(offsets.deleteGroup("g-redrive")).containsExactly(Errors.POLICY_VIOLATION);
+
+        offsets.runtime.step(step -> offsets.members.join("g-redrive", step, "t"));
+        offsets.committed("g-redrive", "t", 0, 1);
+        offsets.runtime.step(step -> offsets.members.leave("g-redrive", step));
+        assertThat(offsets.deleteGroup("g-redrive")).as("a consumer's too").containsExactly(Errors.NONE);
+        assertThat(offsets.offset("g-redrive", "t", 0)).isEqualTo(-1);
+        assertThat(offsets.offset("g-redrive", letters, 0)).isEqualTo(5);
     }
 
     @Test

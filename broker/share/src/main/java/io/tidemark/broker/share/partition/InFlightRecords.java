@@ -425,9 +425,10 @@ final class InFlightRecords {
      * its key until it is acknowledged or the lock expires.
      */
     void deletedBelow(long offset) {
-        boolean hasMoved = offset > logStartOffset;
+        if (offset <= logStartOffset)
+            return;
         logStartOffset = offset;
-        if (!hasMoved || offset <= startOffset)
+        if (offset <= startOffset)
             return;
         if (runs.within(startOffset, offset - 1).stream().map(each -> each.condition().phase())
                 .anyMatch(phase -> phase == Phase.ACQUIRED || phase == Phase.ARCHIVING)) {

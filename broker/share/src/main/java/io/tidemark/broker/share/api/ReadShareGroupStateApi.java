@@ -68,8 +68,9 @@ final class ReadShareGroupStateApi
                         .setErrorMessage("The response is too large to include it.");
             case ReadResult.Found(ShareState state) -> {
                 batches.addAndGet(state.batches().size());
-                EpochField.REDRIVE_STEP.add(state.redriveStep(), result);
-                EpochField.WRITER.add(state.writerEpoch(), result).setStateEpoch(state.stateEpoch())
+                // Tagged fields must be in the order of their numbers.
+                EpochField.WRITER.add(state.writerEpoch(), result);
+                EpochField.REDRIVE_STEP.add(state.redriveStep(), result).setStateEpoch(state.stateEpoch())
                         .setStartOffset(state.startOffset())
                         .setStateBatches(state.batches().stream()
                                 .map(each -> BatchFields.add(each,

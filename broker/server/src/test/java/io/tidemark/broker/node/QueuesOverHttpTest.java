@@ -11,6 +11,7 @@ import io.tidemark.broker.net.Waits;
 import io.tidemark.broker.node.RecordsNode.Answer;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.groups.GroupOffsets;
 import io.tidemark.common.admin.health.HealthFinding;
 import io.tidemark.common.admin.health.ShareGroupDiagnosis;
 import io.tidemark.common.admin.health.Subject;
@@ -189,6 +190,8 @@ class QueuesOverHttpTest {
             assertThat(groups()).contains("one").doesNotContain("one-redrive");
             assertThatThrownBy(() -> node.admin.deleteConsumerGroups(List.of("one-redrive")).all().get())
                     .hasCauseInstanceOf(PolicyViolationException.class);
+            assertThatThrownBy(() -> GroupOffsets.deleteGroup(cluster, "one-redrive"))
+                    .hasMessage(RedriveGroup.NOT_DELETABLE);
             assertThat(redrive(cluster, "one").records()).isZero();
         }
     }

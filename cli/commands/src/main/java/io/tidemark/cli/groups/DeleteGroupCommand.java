@@ -47,8 +47,7 @@ final class DeleteGroupCommand extends ConnectingCommand {
                 printLeft(topicsLeft);
                 return 0;
             }
-            // Of the three requests for it, which are one in the protocol, each deletes groups of every kind.
-            clusterClient.await(clusterClient.admin().deleteConsumerGroups(List.of(name)).all());
+            GroupOffsets.deleteGroup(clusterClient, name);
         }
         out().println("Deleted '" + ConsoleText.sanitize(name) + "'");
         printLeft(topicsLeft);

@@ -13,6 +13,10 @@ public final class RedriveGroup {
     /** The number of a tagged field of ListGroups that asks for these groups too. Kafka's brokers skip it. */
     public static final int LIST_TAG = 10_000;
 
+    /** Why brokers refuse to delete it, with POLICY_VIOLATION. Kafka's admin client drops the text of that error. */
+    public static final String NOT_DELETABLE = "This is no consumer group: it records which dead letters were"
+            + " sent back. To send them again, reset its offsets.";
+
     private static final String SUFFIX = "-redrive";
 
     private RedriveGroup() {}

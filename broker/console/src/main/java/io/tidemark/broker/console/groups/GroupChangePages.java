@@ -13,6 +13,7 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.Position;
 import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.groups.GroupOffsets;
 import io.tidemark.common.admin.groups.KnownGroup;
 import io.tidemark.common.admin.groups.StoredOffsets;
 import io.tidemark.common.admin.redrive.BoundedRedrive;
@@ -139,7 +140,7 @@ public final class GroupChangePages {
     private static PageResult delete(Visit visit) throws CommandException {
         String name = visit.require("name");
         visit.requireConfirmation(name);
-        visit.cluster().await(visit.cluster().admin().deleteConsumerGroups(List.of(name)).all());
+        GroupOffsets.deleteGroup(visit.cluster(), name);
         return new SeeOther(Href.to("groups"), "Deleted " + name);
     }
 

@@ -11,6 +11,7 @@ import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.access.ApiOperations;
+import io.tidemark.common.id.RedriveGroup;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
@@ -65,8 +66,7 @@ public record DeleteGroupsApi(GroupCoordinators groups)
         return new DeletableGroupResult().setGroupId(groupId).setErrorCode(error.code())
                 .setErrorMessage(switch (error) {
                     case NONE -> null;
-                    case POLICY_VIOLATION -> "This is no consumer group: it records which dead letters"
-                            + " were sent back, and goes with their topics.";
+                    case POLICY_VIOLATION -> RedriveGroup.NOT_DELETABLE;
                     default -> error.message();
                 });
     }

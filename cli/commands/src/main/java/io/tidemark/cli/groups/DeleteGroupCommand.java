@@ -11,7 +11,6 @@ import io.tidemark.common.admin.groups.KnownGroup.Streams;
 import io.tidemark.common.admin.groups.ShareGroupOffsets;
 import io.tidemark.common.admin.groups.StreamsTopics;
 import io.tidemark.common.admin.text.ConsoleText;
-import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -1,6 +1,5 @@
 package io.tidemark.broker.share.partition;
 
-import io.tidemark.broker.share.ShareKeys;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.apache.kafka.common.utils.Utils;
@@ -21,8 +20,8 @@ public record ConsumerNote(OptionalInt delayMs, String reason) {
     public Optional<String> problem(int longestDelayMs) {
         int delay = delayMs.orElse(0);
         if (delay < 0 || delay > longestDelayMs)
-            return Optional.of("delay_ms is %s, but the brokers allow from 0 to %s (%s).".formatted(delay,
-                    longestDelayMs, ShareKeys.GROUP_SHARE_MAX_RELEASE_BACKOFF_MS));
+            return Optional.of("delay_ms is " + delay + ", but the brokers allow from 0 to " + longestDelayMs
+                    + " (group.share.max.release.backoff.ms).");
         return Utils.utf8Length(reason) <= MAX_REASON_BYTES ? Optional.empty()
                 : Optional.of("A reason may have at most " + MAX_REASON_BYTES + " bytes.");
     }

@@ -136,7 +136,7 @@ public final class GroupReader {
     }
 
     /** The committed offsets of a group; none if it does not exist. */
-    static Map<TopicPartition, Long> committed(ClusterClient clusterClient, String groupId)
+    private static Map<TopicPartition, Long> committed(ClusterClient clusterClient, String groupId)
             throws CommandException {
         Map<TopicPartition, Long> committed = new HashMap<>();
         GroupOffsets.await(clusterClient, clusterClient.admin().listConsumerGroupOffsets(groupId,

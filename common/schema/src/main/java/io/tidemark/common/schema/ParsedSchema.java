@@ -63,4 +63,12 @@ public interface ParsedSchema {
      * @param maxChars it refuses a value of more than about this size, with the defaults that the schema adds
      */
     byte[] fromJson(String json, @Nullable String message, int maxChars);
+
+    /**
+     * As {@link #fromJson}, for senders that follow the JSON encoding of the schema's own specification. What has a meaning
+     * there has the same here, or is refused.
+     */
+    default byte[] fromStandardJson(String json, int maxChars) {
+        return fromJson(json, null, maxChars);
+    }
 }

@@ -19,7 +19,7 @@ public record UsableSchema(int id, SchemaType type, ParsedSchema parsed) {
     /** Returns a value in Confluent's format: the schema's id, and the payload. */
     public ByteBuffer encode(String json) {
         try {
-            byte[] payload = parsed.fromJson(json, null, SchemaLimits.MAX_VALUE_CHARS_IN_NODE);
+            byte[] payload = parsed.fromStandardJson(json, SchemaLimits.MAX_VALUE_CHARS_IN_NODE);
             return ByteBuffer.allocate(SchemaIdFormat.ID_PREFIX_BYTES + payload.length)
                     .put(SchemaIdFormat.ID_MAGIC).putInt(id).put(payload).flip();
         } catch (InvalidPayloadException e) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.bounded.JsonTrees;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -31,6 +32,15 @@ final class AvroBinaries {
     private static final Conversions.BigDecimalConversion BIG_DECIMAL = new Conversions.BigDecimalConversion();
     private static final Schema BIG_DECIMAL_LAYOUT = SchemaBuilder.record("BigDecimal").fields()
             .requiredBytes("unscaled").requiredInt("scale").endRecord();
+    private static final Pattern NUMERAL = Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
+
+    /** What a string means for a logical type. */
+    enum BinaryNotation {
+        /** The usual notation, which {@link #toJson} writes. */
+        READABLE,
+        /** Its bytes, as in Avro's JSON encoding. A string that is valid in both notations is refused. */
+        STANDARD
+    }
 
     private AvroBinaries() {}
 
@@ -49,7 +59,54 @@ final class AvroBinaries {
         }
     }
 
-    static byte[] fromJson(Schema type, JsonNode value) {
+    static byte[] fromJson(Schema type, JsonNode value, BinaryNotation notation) {
+        if (notation == BinaryNotation.READABLE || !value.isTextual())
+            return fromReadable(type, value);
+        if (!isReadable(type, value))
+            return checked(type, fromCharacters(value), value);
+        if (logicalName(type).endsWith("decimal"))
+            throw AvroMismatch.ambiguous(value, "a numeral or Avro's bytes of another amount; "
+                    + "send the amount as a JSON number, without quotes");
+        if (value.asText().length() == type.getFixedSize())
+            throw AvroMismatch.ambiguous(value,
+                    "a duration or Avro's 12 bytes of another one; put a zero before its months");
+        return fromReadable(type, value);
+    }
+
+    /** Returns whether a value is a string that the type would take for its bytes only in the standard notation. */
+    static boolean isOnlyStandard(Schema type, JsonNode value) {
+        return (type.getType() == Schema.Type.BYTES || type.getType() == Schema.Type.FIXED)
+                && type.getLogicalType() != null && value.isTextual() && !isReadable(type, value);
+    }
+
+    private static boolean isReadable(Schema type, JsonNode text) {
+        return switch (logicalName(type)) {
+            case "decimal", "big-decimal" -> NUMERAL.matcher(text.asText()).matches();
+            case "uuid" -> UUID_TEXT.matcher(text.asText()).matches();
+            case "duration" -> DURATION_TEXT.matcher(text.asText()).matches();
+            default -> false;
+        };
+    }
+
+    /** Refuses bytes that are no decimal of their type, such as those of the text "12,50". Readers would fail on them. */
+    private static byte[] checked(Schema type, byte[] bytes, JsonNode value) {
+        if (type.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
+            checkDigits(bytes.length);
+            if (bytes.length == 0 || new BigDecimal(new BigInteger(bytes)).precision() > decimal.getPrecision())
+                throw AvroMismatch.expected(
+                        "a JSON number, or Avro's bytes of a decimal of precision " + decimal.getPrecision(),
+                        value);
+        } else if (logicalName(type).equals("big-decimal")) {
+            try {
+                toJson(type, bytes);
+            } catch (InvalidPayloadException _) {
+                throw AvroMismatch.expected("a JSON number, or Avro's bytes of a big-decimal", value);
+            }
+        }
+        return bytes;
+    }
+
+    private static byte[] fromReadable(Schema type, JsonNode value) {
         try {
             return switch (logicalName(type)) {
                 case "decimal" -> decimalBytes(type, value);

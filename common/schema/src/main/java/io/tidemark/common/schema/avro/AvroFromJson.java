@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.common.schema.InvalidPayloadException;
+import io.tidemark.common.schema.avro.AvroBinaries.BinaryNotation;
 import io.tidemark.common.schema.avro.AvroUnions.BranchValue;
 import io.tidemark.common.schema.bounded.JsonTrees;
 import io.tidemark.common.schema.bounded.StepBudget;
@@ -31,18 +32,20 @@ final class AvroFromJson {
 
     private final RewindableBytes bytes = new RewindableBytes();
     private final Encoder out = EncoderFactory.get().directBinaryEncoder(bytes, null);
+    private final BinaryNotation notation;
     private final StepBudget budget;
     /** A default in a schema has neither wrappers nor readable decimals. */
     private boolean inDefault;
 
-    private AvroFromJson(int maxChars) {
+    private AvroFromJson(BinaryNotation notation, int maxChars) {
+        this.notation = notation;
         budget = new StepBudget(Math.min(MAX_STEPS, (long) STEPS_PER_VALUE * maxChars),
                 () -> new InvalidPayloadException(
                         "The value is too large or too ambiguous to encode. Name the branches of unions as {\"type\": value}."));
     }
 
-    static byte[] encode(Schema schema, JsonNode value, int maxChars) {
-        AvroFromJson encoder = new AvroFromJson(maxChars);
+    static byte[] encode(Schema schema, JsonNode value, BinaryNotation notation, int maxChars) {
+        AvroFromJson encoder = new AvroFromJson(notation, maxChars);
         try {
             encoder.value(schema, value, 0);
         } catch (IOException e) {
@@ -97,7 +100,8 @@ final class AvroFromJson {
     private byte[] binary(Schema type, JsonNode value) {
         boolean fixed = type.getType() == Schema.Type.FIXED;
         budget.spend(Math.max(value.asText().length(), fixed ? type.getFixedSize() : 0));
-        byte[] binary = inDefault ? AvroBinaries.fromCharacters(value) : AvroBinaries.fromJson(type, value);
+        byte[] binary = inDefault ? AvroBinaries.fromCharacters(value)
+                : AvroBinaries.fromJson(type, value, notation);
         if (fixed && binary.length != type.getFixedSize())
             throw AvroMismatch.expected(type.getFixedSize() + " bytes", value);
         return binary;
@@ -106,7 +110,7 @@ final class AvroFromJson {
     private void union(Schema union, JsonNode value, int depth) throws IOException {
         budget.spend(union.getTypes().size());
         List<BranchValue> branches = new ArrayList<>(inDefault ? List.of() : AvroUnions.named(union, value));
-        branches.addAll(AvroUnions.plain(union, value));
+        branches.addAll(plainBranches(union, value));
         int start = bytes.size();
         AvroMismatch first = null;
         for (BranchValue branch : branches) {
@@ -115,12 +119,23 @@ final class AvroFromJson {
                 value(union.getTypes().get(branch.index()), branch.value(), depth);
                 return;
             } catch (AvroMismatch e) {
+                if (e.isAmbiguity())
+                    throw e;
                 budget.spend(STEPS_PER_FAILED_BRANCH);
                 bytes.rewind(start);
                 first = first == null ? e : first;
             }
         }
         throw first != null ? first : AvroMismatch.expected(describe(union), value);
+    }
+
+    /** Nearly any string is valid as bytes, so without a wrapper it is no decimal if another branch may mean it. */
+    private List<BranchValue> plainBranches(Schema union, JsonNode value) {
+        List<BranchValue> all = AvroUnions.plain(union, value);
+        return notation == BinaryNotation.READABLE || inDefault || all.size() < 2 ? all
+                : all.stream()
+                        .filter(each -> !AvroBinaries.isOnlyStandard(union.getTypes().get(each.index()), value))
+                        .toList();
     }
 
     private void record(Schema type, JsonNode record, int depth) throws IOException {

@@ -14,19 +14,37 @@ final class AvroMismatch extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final ArrayDeque<String> path = new ArrayDeque<>();
+    private final boolean isAmbiguity;
 
     AvroMismatch(String cause) {
+        this(cause, false);
+    }
+
+    private AvroMismatch(String cause, boolean isAmbiguity) {
         super(cause, null, false, false);
+        this.isAmbiguity = isAmbiguity;
     }
 
     static AvroMismatch expected(String what, JsonNode found) {
-        String shown = switch (found.getNodeType()) {
+        return new AvroMismatch("expected " + JsonTrees.excerpt(what) + ", found " + shown(found));
+    }
+
+    static AvroMismatch ambiguous(JsonNode found, String meanings) {
+        return new AvroMismatch(shown(found) + " could be " + meanings, true);
+    }
+
+    /** Returns whether the value matches its type in two ways. No other branch of a union may take it then. */
+    boolean isAmbiguity() {
+        return isAmbiguity;
+    }
+
+    private static String shown(JsonNode found) {
+        return switch (found.getNodeType()) {
             case OBJECT -> "an object";
             case ARRAY -> "an array";
             case STRING -> TextNode.valueOf(JsonTrees.excerpt(found.asText())).toString();
             default -> JsonTrees.excerpt(found.asText());
         };
-        return new AvroMismatch("expected " + JsonTrees.excerpt(what) + ", found " + shown);
     }
 
     /** Returns the depth inside a record, an array or a map at the given depth. */

@@ -8,6 +8,7 @@ import io.tidemark.common.schema.ParsedSchema;
 import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.schema.SchemaSource;
 import io.tidemark.common.schema.SchemaType;
+import io.tidemark.common.schema.avro.AvroBinaries.BinaryNotation;
 import io.tidemark.common.schema.bounded.JsonTrees;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -124,11 +125,20 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public byte[] fromJson(String json, @Nullable String message, int maxChars) {
+        return encode(json, BinaryNotation.READABLE, maxChars);
+    }
+
+    @Override
+    public byte[] fromStandardJson(String json, int maxChars) {
+        return encode(json, BinaryNotation.STANDARD, maxChars);
+    }
+
+    private byte[] encode(String json, BinaryNotation notation, int maxChars) {
         SchemaLimits.requireAtMost(json.length(), maxChars);
         JsonNode value = JsonTrees.readValueWithNonFinite(json);
         try {
-            return isBareBytes() ? AvroBinaries.fromJson(schema, value)
-                    : AvroFromJson.encode(schema, value, maxChars);
+            return isBareBytes() ? AvroBinaries.fromJson(schema, value, notation)
+                    : AvroFromJson.encode(schema, value, notation, maxChars);
         } catch (AvroMismatch e) {
             throw e.toPayloadException();
         }

@@ -6,10 +6,22 @@ import static io.tidemark.common.schema.parse.SchemaLiterals.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.ParsedSchema;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import org.apache.avro.Schema;
+import org.apache.avro.generic.GenericDatumReader;
+import org.apache.avro.generic.GenericDatumWriter;
+import org.apache.avro.io.DecoderFactory;
+import org.apache.avro.io.EncoderFactory;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -48,6 +60,99 @@ class AvroPayloadTest {
         assertThat(payload.position()).isEqualTo(1);
         assertThat(HexFormat.of().formatHex(avro(type).fromJson(quoted(value), null, Integer.MAX_VALUE)))
                 .isEqualTo(hex);
+        try {
+            assertThat(avro(type).fromStandardJson(quoted(value), Integer.MAX_VALUE)).asHexString()
+                    .isEqualToIgnoringCase(hex);
+        } catch (InvalidPayloadException e) {
+            assertThat(type).containsAnyOf("decimal", "duration");
+            assertThat(e).hasMessageContaining("could be");
+        }
+    }
+
+    /** Confluent's proxy gives its JSON to Avro's decoder, without conversions of logical types. */
+    private static byte[] byAvrosDecoder(String type, String json) throws IOException {
+        Schema schema = new Schema.Parser().parse(quoted(type));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        new GenericDatumWriter<>(schema).write(
+                new GenericDatumReader<>(schema).read(null, DecoderFactory.get().jsonDecoder(schema, json)),
+                EncoderFactory.get().directBinaryEncoder(bytes, null));
+        return bytes.toByteArray();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'type':'bytes','logicalType':'decimal','precision':9,'scale':2} | '\\u0007Ï'
+            {'type':'fixed','name':'F','size':2,'logicalType':'decimal','precision':4} | 'ÿö'
+            ['string',{'type':'bytes','logicalType':'decimal','precision':9}] | {'bytes':'ab'}
+            {'type':'bytes','logicalType':'big-decimal'} | '\\u0002\\u000f\\u0002'
+            {'type':'fixed','name':'F','size':16,'logicalType':'uuid'} | '0123456789abcdef'
+            {'type':'string','logicalType':'uuid'} | '00010203-0405-0607-0809-0A0B0C0D0E0F'
+            {'type':'fixed','name':'F','size':12,'logicalType':'duration'} | '0123456789ab'
+            {'type':'bytes','logicalType':'unknown'} | '12.50'
+            {'type':'int','logicalType':'date'} | 20240229
+            {'type':'int','logicalType':'time-millis'} | 1305
+            {'type':'long','logicalType':'time-micros'} | -1
+            {'type':'long','logicalType':'timestamp-millis'} | 1800000000
+            {'type':'long','logicalType':'timestamp-micros'} | 1800000000
+            {'type':'long','logicalType':'timestamp-nanos'} | 9223372036854775807
+            {'type':'long','logicalType':'local-timestamp-millis'} | 1800000000
+            {'type':'long','logicalType':'local-timestamp-micros'} | 1800000000
+            ['null',{'type':'long','logicalType':'local-timestamp-nanos'}] | {'long':1}
+            """)
+    void standardJsonMeansWhatItMeansToAvro(String type, String value) throws IOException {
+        String json = quoted("{'a':" + value + "}");
+
+        assertThat(avro(record("R", type)).fromStandardJson(json, Integer.MAX_VALUE))
+                .isEqualTo(byAvrosDecoder(record("R", type), json));
+    }
+
+    @Test
+    void noAmountInStandardJsonBecomesAnother() {
+        String type = record("R", "{'type':'bytes','logicalType':'decimal','precision':9,'scale':2}");
+        ParsedSchema schema = avro(type);
+        int refused = 0;
+        for (int cents = -200; cents < 15_000; cents++) {
+            byte[] unscaled = BigInteger.valueOf(cents).toByteArray();
+            String json = "{\"a\":" + TextNode.valueOf(new String(unscaled, StandardCharsets.ISO_8859_1)) + "}";
+            try {
+                assertThat(schema.fromStandardJson(json, Integer.MAX_VALUE)).containsExactly(
+                        schema.fromStandardJson("{\"a\":" + BigDecimal.valueOf(cents, 2) + "}", Integer.MAX_VALUE));
+            } catch (InvalidPayloadException e) {
+                assertThat(e).hasMessageContaining("as a JSON number");
+                refused++;
+            }
+        }
+        // One digit, two digits, a digit after a sign or a point, and a digit before a point.
+        assertThat(refused).isEqualTo(10 + 100 + 30 + 10);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'type':'bytes','logicalType':'decimal','precision':20,'scale':2} | '12.50' | could be a numeral
+            {'type':'bytes','logicalType':'decimal','precision':9,'scale':2} | '12,50' | precision 9
+            {'type':'bytes','logicalType':'decimal','precision':9,'scale':2} | '' | precision 9
+            [{'type':'bytes','logicalType':'decimal','precision':9},'string'] | '12' | 'a': "12" could be
+            {'type':'bytes','logicalType':'big-decimal'} | '1E+3' | could be a numeral
+            {'type':'bytes','logicalType':'big-decimal'} | 'twelve' | of a big-decimal
+            {'type':'fixed','name':'F','size':12,'logicalType':'duration'} | 'P1M2DT3.500S' | could be a duration
+            {'type':'fixed','name':'F','size':16,'logicalType':'uuid'} | '0001' | 16 bytes
+            """)
+    void standardJsonWithTwoMeaningsOrNoneIsRefused(String type, String value, String message) {
+        assertThatThrownBy(() -> avro(record("R", type)).fromStandardJson(quoted("{'a':" + value + "}"), 1_000))
+                .isInstanceOf(InvalidPayloadException.class).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            [{'type':'bytes','logicalType':'decimal','precision':9},'string'] | 'n/a'
+            ['null',{'type':'bytes','logicalType':'decimal','precision':30,'scale':2}] | 12345678901234567890.12
+            {'type':'fixed','name':'F','size':12,'logicalType':'duration'} | 'P01M2DT3.500S'
+            """)
+    void readableJsonWithoutAStandardMeaningKeepsItsOwn(String type, String value) {
+        ParsedSchema schema = avro(record("R", type));
+        String json = quoted("{'a':" + value + "}");
+
+        assertThat(schema.fromStandardJson(json, 1_000)).isEqualTo(schema.fromJson(json, null, 1_000));
     }
 
     @ParameterizedTest

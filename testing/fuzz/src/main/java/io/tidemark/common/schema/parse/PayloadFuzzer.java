@@ -41,6 +41,8 @@ public final class PayloadFuzzer implements FuzzTarget {
         Optional<ByteBuffer> payload = ifValid(
                 () -> ByteBuffer.wrap(schema.fromJson(json, null, SchemaLimits.MAX_VALUE_CHARS_IN_NODE)));
         payload.ifPresent(schema::validate);
+        ifValid(() -> ByteBuffer.wrap(schema.fromStandardJson(json, SchemaLimits.MAX_VALUE_CHARS_IN_NODE)))
+                .ifPresent(schema::validate);
         payload.flatMap(bytes -> toJson(schema, bytes))
                 .ifPresent(printed -> schema
                         .validate(ByteBuffer.wrap(schema.fromJson(printed, null, Integer.MAX_VALUE))));

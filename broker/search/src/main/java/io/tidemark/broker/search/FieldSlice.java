@@ -25,8 +25,12 @@ final class FieldSlice {
     }
 
     static FieldSlice of(String text) {
+        return of(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static FieldSlice of(byte[] bytes) {
         FieldSlice slice = new FieldSlice();
-        slice.array = text.getBytes(StandardCharsets.UTF_8);
+        slice.array = bytes;
         slice.length = slice.array.length;
         return slice;
     }

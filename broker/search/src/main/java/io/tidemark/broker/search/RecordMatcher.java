@@ -2,10 +2,12 @@ package io.tidemark.broker.search;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.google.protobuf.ByteString;
 import io.tidemark.broker.registry.validation.ValueSchemas;
 import io.tidemark.common.schema.SchemaIdFormat;
 import io.tidemark.common.status.KeyBloomFilter;
 import io.tidemark.common.status.ScanFilter;
+import io.tidemark.common.text.JsonKeys;
 import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -26,6 +28,7 @@ final class RecordMatcher {
     private static final byte[] VALUE_SCHEMA = SchemaIdFormat.VALUE_HEADER.getBytes(StandardCharsets.UTF_8);
 
     private final @Nullable SoughtText key;
+    private final @Nullable JsonKey jsonKey;
     private final @Nullable BytePattern headerName;
     private final @Nullable SoughtText headerValue;
     private final @Nullable SoughtText text;
@@ -40,6 +43,7 @@ final class RecordMatcher {
         boolean ignoresCase = filter.getIgnoreCase();
         key = filter.hasKey() ? new SoughtText(filter.getKey(), ignoresCase && !filter.getKeyIsBinary())
                 : null;
+        jsonKey = filter.getKeyIsBinary() ? null : JsonKey.of(filter.getKey(), ignoresCase);
         headerName = filter.hasHeader() ? BytePattern.of(filter.getHeader().getName(), ignoresCase) : null;
         headerValue = filter.getHeader().hasValue()
                 ? new SoughtText(filter.getHeader().getValue(), ignoresCase) : null;
@@ -92,7 +96,7 @@ final class RecordMatcher {
     }
 
     private boolean hasKey(RecordCursor record, SoughtText wanted) throws IOException {
-        if (wanted.isAllOf(record.key()))
+        if (wanted.isAllOf(record.key()) || (jsonKey != null && jsonKey.isAllOf(record.key())))
             return true;
         String decoded = wanted.isReadable() ? decode(record, record.key(), KEY_SCHEMA) : null;
         return decoded != null && wanted.equalsJson(decoded);
@@ -137,6 +141,21 @@ final class RecordMatcher {
     private static @Nullable ByteBuffer schemaHeader(RecordCursor record, FieldSlice part, byte[] name) {
         int index = part.length() < 0 ? -1 : lastHeader(record, name);
         return index < 0 ? null : record.headerValue(index).buffer();
+    }
+
+    /** The condition that a key is some JSON, whatever blanks and escapes either of them has. */
+    private record JsonKey(byte opening, BytePattern spelling) {
+        /** Returns null unless the text is an object, an array or a string. */
+        static @Nullable JsonKey of(ByteString typed, boolean ignoresCase) {
+            return JsonKeys.spell(typed.asReadOnlyByteBuffer()).filter(json -> "{[\"".indexOf(json[0]) >= 0)
+                    .map(json -> new JsonKey(json[0], BytePattern.of(ByteString.copyFrom(json), ignoresCase)))
+                    .orElse(null);
+        }
+
+        boolean isAllOf(FieldSlice key) {
+            return key.startsWith(opening)
+                    && JsonKeys.spell(key.buffer()).map(FieldSlice::of).filter(spelling::isAllOf).isPresent();
+        }
     }
 
     /** The condition that a field equals a text or a number. Where the path meets an array, any element may meet it. */

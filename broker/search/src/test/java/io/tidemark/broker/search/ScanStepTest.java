@@ -174,6 +174,17 @@ class ScanStepTest {
     }
 
     @Test
+    void aKeyInJsonIsFoundInEverySpelling() {
+        append(CompressionType.NONE, new SimpleRecord(bytes("{\"shop\":\"zü/7\"}"), null),
+                new SimpleRecord(bytes("{\"shop\": \"z\\u00fc\\/7\"}"), null),
+                new SimpleRecord(bytes("{\"shop\":\"zü /7\"}"), null), new SimpleRecord(bytes("{\"shop\""), null));
+
+        assertThat(byKey("{ \"shop\" : \"zü\\/7\" }")).containsExactly(0L, 1L);
+        assertThat(matches(ScanFilter.newBuilder().setKey(ByteString.copyFromUtf8("{\"shop\":\"zü/7\"}"))
+                .setKeyIsBinary(true))).containsExactly(0L);
+    }
+
+    @Test
     void aKeyAndATextAreFoundAsTheirSchemaDecodesThem() {
         Header[] tagged = {new RecordHeader(SchemaIdFormat.KEY_HEADER, bytes("guid"))};
         append(CompressionType.NONE, new SimpleRecord(encoded("{\"id\":42}"), encoded("[\"GOLD\"]")),

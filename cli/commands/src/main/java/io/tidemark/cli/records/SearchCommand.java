@@ -54,7 +54,7 @@ public final class SearchCommand extends ConnectingCommand {
     @Parameters(paramLabel = "TOPIC")
     private String topic;
 
-    @Option(names = "--key", paramLabel = "KEY", description = "The whole key, or the JSON that its schema decodes.")
+    @Option(names = "--key", paramLabel = "KEY", description = "The whole key, or the JSON that its schema decodes. Blanks and escapes in JSON do not matter.")
     private @Nullable String key;
 
     @Option(names = "--hex", description = "The key is given in hex.")

@@ -22,6 +22,8 @@ import io.tidemark.common.admin.registry.VersionName;
 import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.schema.SchemaLimits;
+import io.tidemark.common.text.JsonKeys;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,11 +113,19 @@ public final class ProducePages {
                                     InputFormat.SCHEMA.label(), subject.isEmpty() ? "message" : "subject"));
         return switch (format) {
             case TEXT, HEX, INT32, INT64, EMPTY -> format.shownAs().parse(text);
+            case JSON -> json(part, text.getBytes(StandardCharsets.UTF_8));
             case SCHEMA -> encode(visit, part,
                     subject.isEmpty() ? visit.text("topic") + "-" + part.label() : subject,
                     message.isEmpty() ? null : message, text);
             case NULL -> null;
         };
+    }
+
+    /** A key gets the spelling that it has from HTTP, and a value stays as it was typed. */
+    static byte[] json(RecordPart part, byte[] typed) throws CommandException {
+        byte[] asKey = JsonKeys.spell(ByteBuffer.wrap(typed)).orElseThrow(() -> new CommandException(
+                "The " + part.label() + " is not JSON. Put a string in quotes, or choose the format 'Text'"));
+        return part == RecordPart.KEY ? asKey : typed;
     }
 
     private static byte[] encode(Visit visit, RecordPart part, String subject, @Nullable String message,

@@ -13,6 +13,9 @@ import io.tidemark.common.admin.registry.TaggedPayload;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.status.ScanRequest;
+import io.tidemark.common.text.JsonKeys;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -103,9 +106,17 @@ public final class TopicFormats {
 
     private static InputFormat withoutSchema(ConsumerRecord<byte[], byte[]> record, RecordPart part) {
         int size = size(record, part);
+        if (part == RecordPart.KEY && isJsonKey(record.key()))
+            return InputFormat.JSON;
         if (FieldText.of(part.of(record), size, FieldFormat.AUTOMATIC, "").format().equals("text"))
             return InputFormat.TEXT;
         return size == Integer.BYTES ? InputFormat.INT32
                 : size == Long.BYTES ? InputFormat.INT64 : InputFormat.HEX;
+    }
+
+    /** A key in another spelling stays text, so that a tombstone reaches it. So does a number, which has only one. */
+    static boolean isJsonKey(byte[] key) {
+        return key.length > 0 && "{[\"".indexOf(key[0]) >= 0
+                && JsonKeys.spell(ByteBuffer.wrap(key)).filter(each -> Arrays.equals(each, key)).isPresent();
     }
 }

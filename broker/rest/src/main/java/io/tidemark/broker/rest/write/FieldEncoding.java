@@ -5,6 +5,7 @@ import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.schema.SchemaQuery;
 import io.tidemark.broker.rest.schema.UsableSchema;
 import io.tidemark.common.schema.SchemaType;
+import io.tidemark.common.text.JsonKeys;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -26,6 +27,13 @@ sealed interface FieldEncoding {
                         "schema " + found.id() + " has the type " + found.type() + ", not " + type + ".");
             return found;
         }
+    }
+
+    /** As {@link #encode}, but equal JSON becomes the same key, however its sender has spelt it. */
+    default ByteBuffer encodeKey(JsonSlice data, Map<SchemaQuery, UsableSchema> schemas) {
+        return this != Schemaless.JSON ? encode(data, schemas)
+                : ByteBuffer.wrap(JsonKeys.spell(data.raw()).orElseThrow(
+                        () -> RestError.invalid("it is nested too deeply, or has too long a name or number.")));
     }
 
     default ByteBuffer encode(JsonSlice data, Map<SchemaQuery, UsableSchema> schemas) {

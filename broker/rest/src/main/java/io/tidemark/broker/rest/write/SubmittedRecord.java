@@ -45,16 +45,18 @@ record SubmittedRecord(int partition, long timestampMs, @Nullable SubmittedField
     /** @param index its place in the request, for errors */
     OutgoingRecord encode(int index, Map<SchemaQuery, UsableSchema> schemas, long wallMs) {
         return new OutgoingRecord(partition, timestampMs == RecordBatch.NO_TIMESTAMP ? wallMs : timestampMs,
-                encode(key, "key", index, schemas), encode(value, "value", index, schemas),
+                encode(key, true, index, schemas), encode(value, false, index, schemas),
                 headers.toArray(Header[]::new));
     }
 
-    private static @Nullable ByteBuffer encode(@Nullable SubmittedField field, String name, int index,
+    private static @Nullable ByteBuffer encode(@Nullable SubmittedField field, boolean isKey, int index,
             Map<SchemaQuery, UsableSchema> schemas) {
         try {
-            return field == null ? null : field.encoding().encode(field.data(), schemas);
+            return field == null ? null
+                    : isKey ? field.encoding().encodeKey(field.data(), schemas)
+                            : field.encoding().encode(field.data(), schemas);
         } catch (RestError e) {
-            throw e.at("The " + name + " of record " + index);
+            throw e.at("The " + (isKey ? "key" : "value") + " of record " + index);
         }
     }
 }

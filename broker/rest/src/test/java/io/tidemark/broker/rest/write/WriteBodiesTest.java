@@ -41,6 +41,16 @@ class WriteBodiesTest {
     }
 
     @Test
+    void aKeyInJsonLosesItsOptionalBlanksAndEscapes() {
+        byte[] body = Utils.utf8("""
+                {"key": {"type": "JSON", "data": {"shop": "z\\u00fcrich\\/7"}}}
+                {"key": {"type": "STRING", "data": "[1, 2]"}}""");
+
+        assertThat(new V3Body("t").read(body)).map(each -> Utils.utf8(each.encode(0, Map.of(), 0).key))
+                .containsExactly("{\"shop\":\"zürich/7\"}", "[1, 2]");
+    }
+
+    @Test
     void textLosesOnlyItsEscapesAndNullIsATombstone() {
         assertThat(values("text",
                 """

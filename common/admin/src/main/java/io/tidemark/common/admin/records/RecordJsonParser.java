@@ -7,8 +7,10 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.text.JsonKeys;
 import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parses a record from a JSON object with the fields of {@link RecordJson}, all of which are optional. Shorter forms
- * are accepted as well: a key or value that is not a string becomes its JSON text, byte for byte, and headers may be
- * an object.
+ * are accepted as well: a value that is not a string becomes its JSON text, byte for byte, such a key gets the spelling of
+ * {@link JsonKeys}, and headers may be an object.
  */
 public final class RecordJsonParser {
     /** Only the parser of UTF-8 knows the byte offsets of its tokens. */
@@ -116,6 +118,9 @@ public final class RecordJsonParser {
     }
 
     private byte @Nullable [] part(RecordPart part, String name) throws IOException, MalformedLine {
+        if (part == RecordPart.KEY && !withSchema.contains(part) && json.currentToken().isStructStart())
+            return JsonKeys.spell(ByteBuffer.wrap(jsonText()))
+                    .orElseThrow(() -> new MalformedLine("has a key that is not JSON in UTF-8"));
         if (!withSchema.contains(part) || json.currentToken() == JsonToken.VALUE_NULL)
             return bytes(name.endsWith(JsonLines.BASE64));
         if (name.endsWith(JsonLines.BASE64))

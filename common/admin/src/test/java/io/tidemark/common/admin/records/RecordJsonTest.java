@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.text.JsonKeys;
 import java.io.StringWriter;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -75,9 +77,15 @@ class RecordJsonTest {
                 "\uFEFF { \"value\" : %1$s , \"headers\": [{\"value\": %1$s ,\"name\":\"h\"}], \"key\": %1$s } ")) {
             ProducerRecord<byte[], byte[]> read = parse(line.formatted(json));
             assertThat(List.of(read.key(), read.value(), read.headers().lastHeader("h").value()))
-                    .containsExactly(typed, typed, typed);
+                    .containsExactly(JsonKeys.spell(ByteBuffer.wrap(typed)).orElseThrow(), typed, typed);
         }
         assertThat(parse(written(null, typed)).value()).isEqualTo(typed);
+    }
+
+    @Test
+    void aKeyInJsonIsSpeltAsOverHttpUnlessItIsGivenAsText() throws MalformedLine {
+        assertThat(parse("{\"key\": {\"a\": \"\\u0062\"}}").key()).asString().isEqualTo("{\"a\":\"b\"}");
+        assertThat(parse("{\"key\": \"[1, 2]\"}").key()).asString().isEqualTo("[1, 2]");
     }
 
     @Test

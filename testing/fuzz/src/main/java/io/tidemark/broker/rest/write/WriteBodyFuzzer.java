@@ -66,9 +66,11 @@ public final class WriteBodyFuzzer implements FuzzTarget {
                     .isLessThanOrEqualTo(RecordBatch.HEADER_BYTES + record.maxBytes);
             if (record.value == null || format.equals("v3"))
                 continue;
-            JsonNode sent = MAPPER.readTree(new String(body, UTF_8).replaceFirst("^\uFEFF", ""))
-                    .path("records").path(i)
-                    .path("value");
+            JsonNode whole = MAPPER.readTree(new String(body, UTF_8).replaceFirst("^\uFEFF", ""))
+                    .path("records").path(i);
+            if (record.key != null && format.equals("json"))
+                assertThat(MAPPER.readTree(Utils.toArray(record.key))).isEqualTo(whole.path("key"));
+            JsonNode sent = whole.path("value");
             String stored = new String(Utils.toArray(record.value), UTF_8);
             if (format.equals("json"))
                 assertThat(MAPPER.readTree(stored)).isEqualTo(sent);

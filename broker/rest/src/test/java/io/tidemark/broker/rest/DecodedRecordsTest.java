@@ -42,4 +42,33 @@ class DecodedRecordsTest {
         assertThat(value.path("data").asText()).as("%s", value)
                 .isEqualTo(Character.toString(0xde00) + "😀" + Character.toString(0xd83d));
     }
+
+    private static SubjectVersion version(String subject, int id, String schema, boolean isDeleted) {
+        SchemaContent content = new SchemaContent(SchemaType.AVRO, schema, List.of(), null, null);
+        return new SubjectVersion(new VersionKey(SubjectName.parse(subject), id), id, content.guid(), content,
+                isDeleted, 0);
+    }
+
+    private String write(String value) {
+        var registry = new SimulatedGateway.ModelRegistry(List.of(
+                version("jobs-value", 1, "{\"type\":\"bytes\",\"logicalType\":\"decimal\",\"precision\":9}", false),
+                version("quotes-value", 2, "\"int\"", false), version("jobs-value", 3, "\"long\"", true)));
+        var answer = new SimulatedGateway(loop, loop, scheduler.clock(), brokers, random, registry)
+                .call("/v3/clusters/cluster/topics/jobs/records", "{\"value\":" + value + "}");
+        scheduler.runUntil("the reply", answer::isDone, 10_000, 10_000);
+        return answer.join().status() + " " + answer.join().body();
+    }
+
+    @Test
+    void aWriteTakesOnlyAnIdOfItsSubject() {
+        assertThat(write("{\"schema_id\":1,\"data\":12}")).startsWith("200");
+        assertThat(write("{\"schema_id\":2,\"data\":12,\"subject\":\"quotes-value\"}")).startsWith("200");
+        assertThat(write("{\"schema_id\":2,\"data\":12}")).startsWith("422").contains("'jobs-value'");
+        assertThat(write("{\"schema_id\":3,\"data\":12}")).startsWith("422").contains("deleted");
+    }
+
+    @Test
+    void aWriteRefusesADecimalWithTwoMeanings() {
+        assertThat(write("{\"schema_id\":1,\"data\":\"09\"}")).startsWith("422").contains("JSON number");
+    }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.registry.state.RegistryException;
 import io.tidemark.broker.registry.state.RegistryImage;
+import io.tidemark.broker.registry.state.SubjectName;
 import io.tidemark.broker.registry.validation.ValueSchemas;
 import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestCall;
@@ -104,17 +105,31 @@ public final class SchemaAccess {
     private CompletableFuture<UsableSchema> parse(SchemaQuery query, JsonNode found) {
         UUID guid = UUID.fromString(found.path("guid").asText());
         int id = found.path("id").asInt(query.id());
-        return Optional.ofNullable(registry.images().current()).flatMap(image -> parse(image, guid, id))
+        return Optional.ofNullable(registry.images().current()).filter(image -> isPermitted(image, query, guid))
+                .flatMap(image -> parse(image, query, guid, id))
                 .map(CompletableFuture::completedFuture)
                 .orElseGet(() -> registry.images().latest()
                         .handleAsync((image, _) -> Optional.ofNullable(image)
-                                .flatMap(latest -> parse(latest, guid, id))
+                                .flatMap(latest -> parse(latest, query, guid, id))
                                 .orElseThrow(
                                         () -> RestError.unavailable("The schema registry is unavailable.")),
                                 gateway.workers()));
     }
 
-    private Optional<UsableSchema> parse(RegistryImage image, UUID guid, int id) {
+    /** The registry has chosen the context, as it does for any lookup of an id. */
+    private static boolean isPermitted(RegistryImage image, SchemaQuery query, UUID guid) {
+        if (!query.needsSubject())
+            return true;
+        String name = image.resolveAlias(SubjectName.parse(query.subject())).name();
+        return image.versions().withGuid(guid)
+                .anyMatch(each -> each.id() == query.id() && each.isLive() && each.subject().name().equals(name));
+    }
+
+    private Optional<UsableSchema> parse(RegistryImage image, SchemaQuery query, UUID guid, int id) {
+        if (!isPermitted(image, query, guid))
+            throw new RestError(422, 42205, ("Schema %d is no version of the subject '%s', or that version is deleted."
+                    + " Send the schema itself, or name its subject in a write by v3.")
+                    .formatted(id, query.subject()));
         try {
             return image.versions().withGuid(guid).filter(each -> id == 0 || each.id() == id).findFirst()
                     .map(version -> new UsableSchema(version.id(), version.content().type(),

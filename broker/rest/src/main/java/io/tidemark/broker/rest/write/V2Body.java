@@ -67,7 +67,7 @@ final class V2Body {
         private FieldEncoding bySchema(SchemaType type) {
             String subject = topic + "-" + part;
             if (id > 0)
-                return new FieldEncoding.BySchema(SchemaQuery.byId(id, subject), type);
+                return new FieldEncoding.BySchema(SchemaQuery.byIdWithin(id, subject), type);
             if (text == null)
                 throw new RestError(422, missingCode,
                         "Records with a %1$s need %1$s_schema or %1$s_schema_id.".formatted(part));

@@ -114,7 +114,7 @@ final class V3Body {
             if (Stream.of(schema != null, schemaId > 0, schemaVersion > 0).filter(each -> each).count() > 1)
                 throw json.invalid("may have only one of schema, schema_id and schema_version");
             if (schemaId > 0)
-                return SchemaQuery.byId(schemaId, named);
+                return SchemaQuery.byIdWithin(schemaId, named);
             if (schema == null)
                 return SchemaQuery.byVersion(named,
                         schemaVersion > 0 ? Integer.toString(schemaVersion) : "latest");

@@ -22,8 +22,8 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
  * first that does not fit, so that none overtakes another. Owned by the shard.
  */
 final class DeliveryPlan {
-    /** Each target gets a request of its own. */
-    static final int MAX_TARGETS = 100;
+    /** The most partitions that a transaction writes to. */
+    static final int MAX_TARGETS = 1_000;
 
     /** @param claim the tombstone that ends the schedule */
     record PlannedRecord(PendingSchedule schedule, Schedule content, SimpleRecord claim,

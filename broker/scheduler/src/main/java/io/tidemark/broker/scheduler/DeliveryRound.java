@@ -164,18 +164,21 @@ final class DeliveryRound {
 
     private void deliver(DeliveryPlan plan) {
         isDelivering = true;
-        FanOut.<Map.Entry<TopicIdPartition, List<PlannedRecord>>, TargetWrite>run(plan.batches().entrySet(),
-                (batch, done) -> deliver(batch.getKey(), batch.getValue(), done), writes -> {
-                    List<TargetWrite> failed = writes.stream()
-                            .filter(each -> each.outcome().error() != Errors.NONE).toList();
-                    if (failed.isEmpty())
-                        commit(plan);
-                    else if (failed.size() < writes.size()
-                            && failed.stream().allMatch(each -> each.outcome().isRefused()))
-                        commitWithout(plan, failed);
-                    else
-                        abort(failed);
-                });
+        producer.writeTogether(() -> FanOut.<Map.Entry<TopicIdPartition, List<PlannedRecord>>, TargetWrite>run(
+                plan.batches().entrySet(), (batch, done) -> deliver(batch.getKey(), batch.getValue(), done),
+                writes -> end(plan, writes)));
+    }
+
+    private void end(DeliveryPlan plan, List<TargetWrite> writes) {
+        List<TargetWrite> failed = writes.stream().filter(each -> each.outcome().error() != Errors.NONE)
+                .toList();
+        if (failed.isEmpty())
+            commit(plan);
+        else if (failed.size() < writes.size()
+                && failed.stream().allMatch(each -> each.outcome().isRefused()))
+            commitWithout(plan, failed);
+        else
+            abort(failed);
     }
 
     private void deliver(TopicIdPartition to, List<PlannedRecord> batch, Consumer<TargetWrite> done) {

@@ -58,7 +58,7 @@ final class LaneProducer {
 
     private final Shard shard;
     private final SchedulerContext context;
-    private final Peers peers;
+    private final MergedWrites writes;
     private final BrokerClient client;
     private final String name;
     private final Runnable onOpen;
@@ -74,14 +74,14 @@ final class LaneProducer {
     LaneProducer(Shard shard, SchedulerContext context, Peers peers, String name, Runnable onOpen) {
         this.shard = shard;
         this.context = context;
-        this.peers = peers;
         this.name = name;
         this.onOpen = onOpen;
+        writes = new MergedWrites(peers);
         client = newClient();
     }
 
     private BrokerClient newClient() {
-        return new BrokerClient(shard, context.clock(), context.images(), peers, PRODUCE_TIMEOUT_MS);
+        return new BrokerClient(shard, context.clock(), context.images(), writes, PRODUCE_TIMEOUT_MS);
     }
 
     private String transactionalId() {
@@ -179,6 +179,11 @@ final class LaneProducer {
                     noteIfFenced(outcome.error());
                     callback.accept(outcome);
                 });
+    }
+
+    /** Runs an action that writes to several partitions, and sends one request to each of their leaders. */
+    void writeTogether(Runnable action) {
+        writes.merge(action);
     }
 
     /** Commits the transaction. After an error it may be committed or not. */

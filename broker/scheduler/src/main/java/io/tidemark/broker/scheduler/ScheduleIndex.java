@@ -4,6 +4,7 @@ import io.tidemark.broker.scheduler.LogChange.KeyWritten;
 import io.tidemark.broker.scheduler.LogChange.TransactionEnded;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +24,11 @@ final class ScheduleIndex {
     /** A {@link PendingSchedule}, with its places in the table and a queue. */
     static final int SCHEDULE_BYTES = 64;
     static final int UNCOMMITTED_BYTES = 256;
+    /** A round with no more topics than these gains too little from looking ahead. */
+    private static final int FEW_TARGETS = 32;
+    private static final int LOOKAHEAD_ROUNDS = 16;
+    /** The most schedules beyond its own that a round chooses from. */
+    private static final int MAX_LOOKAHEAD = 16_384;
 
     /** What the log shows about a schedule whose claim it has. */
     enum ClaimOutcome {
@@ -129,10 +135,28 @@ final class ScheduleIndex {
      * Takes due schedules from a queue, the earliest first. Each must be {@linkplain #release released}, or moved to
      * another queue, unless it ends meanwhile.
      *
+     * <p>Each partition costs a transaction a batch and a marker, however few records it gets. So from a backlog for many
+     * topics, this takes all that is due for the topics that have waited longest, as far as it looks ahead.
+     *
      * @param limit how many to look at, beside those that are skipped
      * @param skipped the keys that stay in the queue
      */
     List<PendingSchedule> take(ScheduleQueue from, long nowMs, int limit, Set<ScheduleId> skipped) {
+        List<PendingSchedule> due = takeEarliest(from, nowMs, limit, skipped);
+        if (due.size() < limit || due.stream().map(each -> each.target).distinct().count() <= FEW_TARGETS)
+            return due;
+        due.addAll(takeEarliest(from, nowMs, Math.min(MAX_LOOKAHEAD, LOOKAHEAD_ROUNDS * limit), skipped));
+        Map<String, List<PendingSchedule>> byTarget = new LinkedHashMap<>();
+        for (PendingSchedule each : due)
+            byTarget.computeIfAbsent(Objects.requireNonNullElse(each.target, ""), _ -> new ArrayList<>())
+                    .add(each);
+        List<PendingSchedule> grouped = byTarget.values().stream().flatMap(List::stream).toList();
+        grouped.subList(limit, grouped.size()).forEach(from::add);
+        return grouped.subList(0, limit).stream().sorted(PendingSchedule.EARLIEST_FIRST).toList();
+    }
+
+    private List<PendingSchedule> takeEarliest(ScheduleQueue from, long nowMs, int limit,
+            Set<ScheduleId> skipped) {
         List<PendingSchedule> due = new ArrayList<>();
         List<PendingSchedule> left = new ArrayList<>();
         for (int seen = 0; seen - left.size() < limit && from.firstDueMs() <= nowMs; seen++) {

@@ -125,4 +125,21 @@ class ScheduleIndexTest {
         assertThat(take(Integer.MAX_VALUE).stream().map(each -> each.offset))
                 .containsExactlyElementsOf(expected);
     }
+
+    @Test
+    void backlogForManyTopicsIsTakenByTopicAndInOrder() {
+        for (int key = 0; key < 13_000; key++)
+            index.apply(new KeyWritten(id(key), key, key, "topic-" + key % 1_000, LogChange.NO_TRANSACTION));
+
+        for (int round = 0; round < 10; round++) {
+            List<PendingSchedule> taken = index.take(index.waiting(), 11_999, 1_200, Set.of());
+
+            int firstTopic = 100 * round;
+            assertThat(taken).map(each -> (int) each.offset).isEqualTo(IntStream.range(0, 12_000)
+                    .filter(key -> key % 1_000 >= firstTopic && key % 1_000 < firstTopic + 100).boxed().toList());
+            taken.forEach(index::remove);
+        }
+        assertThat(index.hasTaken()).isFalse();
+        assertThat(index.waiting().size()).isEqualTo(1_000);
+    }
 }

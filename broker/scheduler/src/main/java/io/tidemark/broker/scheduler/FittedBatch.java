@@ -6,7 +6,7 @@ import java.util.function.Function;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
-/** Notes make schedules larger than their producer has sent them. They repeat, so compression makes up for that. */
+/** Notes and due times make schedules larger than their producer has sent them. They repeat, so compression makes up for that. */
 final class FittedBatch {
     /** The faster one first. */
     private static final List<Compression> FALLBACKS = List.of(Compression.lz4().build(),

@@ -49,8 +49,9 @@ record Schedule(ScheduleRecord record, long dueMs, String topic, int partition, 
     /** The most that a record needs beside its key, value and headers. */
     private static final int RECORD_OVERHEAD_BYTES = 32;
     private static final int MAX_QUOTED_CHARS = 40;
-    private static final Pattern SECONDS = Pattern.compile("[0-9]{1,11}(\\.[0-9]{1,9})?");
-    private static final Pattern WHOLE_NUMBER = Pattern.compile("[0-9]{1,14}");
+    /** A number as any language prints it. Its digits are bounded, since arithmetic takes time for each. */
+    private static final Pattern NUMBER = Pattern
+            .compile("[+-]?([0-9]{1,40}(\\.[0-9]{0,60})?|\\.[0-9]{1,60})([eE][+-]?[0-9]{1,3})?");
     private static final Set<String> OF_PRODUCERS = Set.of(EPOCH, DELAY_MS, TARGET_TOPIC, TARGET_PARTITION,
             TARGET_KEY);
     /** These are ignored, so that an application can schedule a delivered record again with all its headers. */
@@ -69,8 +70,13 @@ record Schedule(ScheduleRecord record, long dueMs, String topic, int partition, 
         }
     }
 
-    /** Reads the headers of a record that is no tombstone. */
+    /** Reads the headers of a record that is no tombstone. Only release 1.2.0 has stored delays, which count from timestamps. */
     static Schedule of(ScheduleRecord record) throws MalformedSchedule {
+        return of(record, Math.max(0, record.timestampMs()));
+    }
+
+    /** As {@link #of(ScheduleRecord)}, with the time from which a delay counts. */
+    static Schedule of(ScheduleRecord record, long startMs) throws MalformedSchedule {
         if (record.isOversized())
             throw new MalformedSchedule(OVERSIZED);
         if (record.key().remaining() > MAX_KEY_BYTES)
@@ -78,7 +84,7 @@ record Schedule(ScheduleRecord record, long dueMs, String topic, int partition, 
                     "The key of a schedule may have at most " + MAX_KEY_BYTES + " bytes.");
         Map<String, Header> own = ownHeaders(record);
         Header key = own.get(TARGET_KEY);
-        return new Schedule(record, dueMs(record, own), topic(own.get(TARGET_TOPIC)),
+        return new Schedule(record, dueMs(record, own, startMs), topic(own.get(TARGET_TOPIC)),
                 partition(own.get(TARGET_PARTITION)),
                 key == null ? record.key() : key.value() == null ? null : ByteBuffer.wrap(key.value()));
     }
@@ -106,22 +112,30 @@ record Schedule(ScheduleRecord record, long dueMs, String topic, int partition, 
         return own;
     }
 
-    private static long dueMs(ScheduleRecord record, Map<String, Header> own) throws MalformedSchedule {
+    private static long dueMs(ScheduleRecord record, Map<String, Header> own, long startMs)
+            throws MalformedSchedule {
         Header epoch = own.get(EPOCH);
         Header delay = own.get(DELAY_MS);
         if (epoch != null && delay == null)
-            return new BigDecimal(
-                    text(epoch, SECONDS, "seconds since 1970, such as 1800000000, and not milliseconds"))
-                    .movePointRight(3).setScale(0, RoundingMode.CEILING).longValueExact();
+            return milliseconds(epoch, 3, "seconds since 1970, such as 1800000000, and not milliseconds");
         if (epoch != null || delay == null)
             throw new MalformedSchedule(
                     "A schedule needs either the header " + EPOCH + " or " + DELAY_MS + ", and not both.");
-        if (record.timestampMs() < 0 || record.timestampMs() > MAX_DUE_MS)
+        if (record.timestampMs() > MAX_DUE_MS)
             throw new MalformedSchedule(
-                    DELAY_MS + " counts from the record's timestamp, which is missing or invalid.");
-        return record.timestampMs()
-                + Long.parseLong(text(delay, WHOLE_NUMBER,
-                        "a whole number of milliseconds, without a sign and of up to 14 digits"));
+                    DELAY_MS + " counts from the record's timestamp if that is in the future, and it is invalid.");
+        return Math.min(MAX_DUE_MS - 1,
+                startMs + milliseconds(delay, 0, "a number of milliseconds, of up to 14 digits"));
+    }
+
+    /** Rounds up, so that nothing is early. A negative time has passed, and so counts as 0. */
+    private static long milliseconds(Header header, int placesToMs, String expected)
+            throws MalformedSchedule {
+        BigDecimal ms = number(header, expected).max(BigDecimal.ZERO).movePointRight(placesToMs).setScale(0,
+                RoundingMode.CEILING);
+        if (ms.compareTo(BigDecimal.valueOf(MAX_DUE_MS)) >= 0)
+            throw notAs(header, expected);
+        return ms.longValueExact();
     }
 
     private static String topic(@Nullable Header header) throws MalformedSchedule {
@@ -137,17 +151,17 @@ record Schedule(ScheduleRecord record, long dueMs, String topic, int partition, 
         if (header == null)
             return BY_KEY;
         String expected = "the number of a partition";
-        long number = Long.parseLong(text(header, WHOLE_NUMBER, expected));
-        if (number > Integer.MAX_VALUE)
+        BigDecimal number = number(header, expected);
+        if (number.signum() < 0 || number.compareTo(BigDecimal.valueOf(number.intValue())) != 0)
             throw notAs(header, expected);
-        return (int) number;
+        return number.intValue();
     }
 
-    private static String text(Header header, Pattern form, String expected) throws MalformedSchedule {
-        String text = text(header);
-        if (!form.matcher(text).matches())
+    private static BigDecimal number(Header header, String expected) throws MalformedSchedule {
+        String text = text(header).strip();
+        if (!NUMBER.matcher(text).matches())
             throw notAs(header, expected);
-        return text;
+        return new BigDecimal(text);
     }
 
     private static String text(Header header) {
@@ -187,12 +201,22 @@ record Schedule(ScheduleRecord record, long dueMs, String topic, int partition, 
         return new SimpleRecord(nowMs, key, record.value(), headers.toArray(Header[]::new));
     }
 
-    /** Returns the same schedule for a later offset. It has no delay, since the log may set a new timestamp. */
+    /** Returns the same schedule for a later offset. */
     SimpleRecord toCopy() {
-        List<Header> headers = origin().noteIn(record.headers());
-        headers.removeIf(each -> each.key().equals(EPOCH) || each.key().equals(DELAY_MS));
-        headers.add(new RecordHeader(EPOCH, Utils.utf8(BigDecimal.valueOf(dueMs, 3).toPlainString())));
-        return record.with(headers);
+        return record.with(origin().noteIn(storedHeaders()));
+    }
+
+    /**
+     * Returns the headers for the log. They have the due time in place of a delay, so that every later leader finds the
+     * same, and only plain numbers, which release 1.2.0 reads too.
+     */
+    List<Header> storedHeaders() {
+        return record.headers().stream().map(each -> switch (each.key()) {
+            case EPOCH, DELAY_MS -> new RecordHeader(EPOCH,
+                    Utils.utf8(BigDecimal.valueOf(dueMs, 3).stripTrailingZeros().toPlainString()));
+            case TARGET_PARTITION -> new RecordHeader(TARGET_PARTITION, Utils.utf8(Integer.toString(partition)));
+            default -> each;
+        }).toList();
     }
 
     private ScheduleOrigin origin() {

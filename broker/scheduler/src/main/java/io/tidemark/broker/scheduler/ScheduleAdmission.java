@@ -91,7 +91,8 @@ public final class ScheduleAdmission implements ScheduleValidation {
         return new ScheduleVerdict(
                 rights.thenCompose(found -> checkTargets(leader, batch, counts.keySet(), found)),
                 valid -> new ScheduleAppend(leader, schedulerOf(leader),
-                        context.writers().hasAuthorizer() ? rights.resultNow().orElseThrow() : null, writer)
+                        context.writers().hasAuthorizer() ? rights.resultNow().orElseThrow() : null, writer,
+                        !counts.isEmpty(), context.clock().agreedMs())
                         .complete(valid));
     }
 
@@ -277,9 +278,11 @@ public final class ScheduleAdmission implements ScheduleValidation {
      * @param writable whether the producer may write to a topic, for those that the admission has asked about; null
      *     without an authorizer
      * @param writer null if none is to be stored
+     * @param hasSchedules false if the batch has only tombstones
      */
     private record ScheduleAppend(Partition leader, @Nullable PartitionScheduler scheduler,
-            @Nullable Map<String, Boolean> writable, @Nullable WriterIdentity writer) {
+            @Nullable Map<String, Boolean> writable, @Nullable WriterIdentity writer, boolean hasSchedules,
+            long arrivalMs) {
         static final Invalid UNSETTLED = new Invalid(SchemaValidation.RETRY,
                 "The leader does not know yet which schedules the batch would replace or cancel.");
         private static final Invalid FOREIGN = new Invalid(Errors.TOPIC_AUTHORIZATION_FAILED,
@@ -292,18 +295,18 @@ public final class ScheduleAdmission implements ScheduleValidation {
             // Without an authorizer, only the keys of a running round matter.
             boolean isTracked = writable != null
                     || (scheduler != null && scheduler.parts().index().hasTaken());
-            if ((!isTracked && writer == null) || !isStorable(header, bytes))
+            if ((!isTracked && !hasSchedules) || !isStorable(header, bytes))
                 return new Valid(bytes);
             ScheduleBatch batch = new ScheduleBatch(leader.id(), bytes);
             if (!isTracked)
-                return withWriter(batch);
+                return toStored(batch);
             if (scheduler == null || !scheduler.parts().replay().isLoaded()
                     || !scheduler.parts().appendsAtOnce())
                 return UNSETTLED;
             SchedulerParts parts = scheduler.parts();
             Optional<Invalid> refusal = writable == null ? Optional.empty()
                     : checkRights(parts, batch, writable);
-            BatchValidation result = refusal.isPresent() ? refusal.get() : withWriter(batch);
+            BatchValidation result = refusal.isPresent() ? refusal.get() : toStored(batch);
             if (result instanceof Valid)
                 track(parts, batch, leader.log().nextOffset() + header.recordCount());
             return result;
@@ -340,9 +343,9 @@ public final class ScheduleAdmission implements ScheduleValidation {
             return Stream.of(FOREIGN, UNSETTLED).filter(refusals::contains).findFirst();
         }
 
-        private BatchValidation withWriter(ScheduleBatch batch) {
-            return writer == null ? new Valid(batch.bytes())
-                    : batch.withWriter(writer, leader.log().config().acceptance().maxMessageBytes());
+        private BatchValidation toStored(ScheduleBatch batch) {
+            return hasSchedules ? batch.toStored(writer, arrivalMs, leader.log().config().acceptance())
+                    : new Valid(batch.bytes());
         }
 
         /** A tombstone for an unknown key changes nothing, and is not counted by the budget. */

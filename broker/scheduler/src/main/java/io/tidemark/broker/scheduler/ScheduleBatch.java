@@ -6,6 +6,7 @@ import io.tidemark.broker.produce.BatchValidation.InvalidRecord;
 import io.tidemark.broker.produce.BatchValidation.Valid;
 import io.tidemark.broker.produce.RecordChecks;
 import io.tidemark.common.wire.ScheduleNote;
+import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.RecordInput;
 import java.io.IOException;
@@ -14,8 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
@@ -51,11 +54,15 @@ record ScheduleBatch(TopicIdPartition partition, ByteBuffer bytes) {
         }
     }
 
-    /** Returns such a batch with the note of its writer in each schedule. */
-    BatchValidation withWriter(WriterIdentity writer, int maxBytes) {
+    /**
+     * Returns such a batch as the log stores it: each schedule has its due time, and the note of its writer.
+     *
+     * @param writer null if none is to be stored
+     */
+    BatchValidation toStored(@Nullable WriterIdentity writer, long arrivalMs, LogConfig.Acceptance log) {
         RecordBatch batch = new RecordBatch().wrap(bytes, bytes.position());
-        String note = writer.toNote();
-        long noteBytes = Utils.utf8Length(note);
+        String note = writer == null ? null : writer.toNote();
+        long noteBytes = note == null ? 0 : Utils.utf8Length(note);
         if (noteBytes > ScheduleRecord.MAX_NOTE_BYTES
                 || noteBytes * batch.recordCount() > ScheduleRecord.MAX_BYTES)
             return new Invalid(Errors.MESSAGE_TOO_LARGE,
@@ -64,18 +71,25 @@ record ScheduleBatch(TopicIdPartition partition, ByteBuffer bytes) {
                 : batch.isTransactional())
             return new Invalid(Errors.INVALID_RECORD,
                     "The batch lacks its producer's id, epoch or sequence number.");
-        return new Valid(FittedBatch.build(codec -> rebuilt(batch, codec, note),
-                Compression.of(CompressionType.forId(batch.codec())).build(), maxBytes));
+        // A forwarded record has an old timestamp. One in the future still counts, unless the log replaces it.
+        LongUnaryOperator delayStart = timestampMs -> log.logAppendTime() ? arrivalMs
+                : Math.max(arrivalMs, timestampMs);
+        return new Valid(FittedBatch.build(codec -> rebuilt(batch, codec, note, delayStart),
+                Compression.of(CompressionType.forId(batch.codec())).build(), log.maxMessageBytes()));
     }
 
-    private MemoryRecords rebuilt(RecordBatch batch, Compression codec, String note) {
+    private MemoryRecords rebuilt(RecordBatch batch, Compression codec, @Nullable String note,
+            LongUnaryOperator delayStart) {
         MemoryRecordsBuilder builder = MemoryRecords.builder(ByteBuffer.allocate(batch.sizeInBytes()),
                 RecordBatch.MAGIC, codec, TimestampType.CREATE_TIME, 0, RecordBatch.NO_TIMESTAMP,
                 Math.max(RecordBatch.NO_PRODUCER_ID, batch.producerId()), batch.producerEpoch(),
                 batch.baseSequence(), batch.isTransactional(), batch.leaderEpoch());
-        forEach(record -> builder.append(record.with(
-                record.isTombstone() ? record.headers()
-                        : ScheduleNote.WRITER.setIn(record.headers(), note))));
+        forEach(record -> {
+            List<Header> headers = record.isTombstone() ? record.headers()
+                    : Schedule.of(record, delayStart.applyAsLong(record.timestampMs())).storedHeaders();
+            builder.append(record.with(
+                    note == null || record.isTombstone() ? headers : ScheduleNote.WRITER.setIn(headers, note)));
+        });
         return builder.build();
     }
 

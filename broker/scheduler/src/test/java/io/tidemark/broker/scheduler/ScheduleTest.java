@@ -3,12 +3,18 @@ package io.tidemark.broker.scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.tidemark.broker.produce.BatchValidation.Valid;
 import io.tidemark.broker.scheduler.Schedule.MalformedSchedule;
 import io.tidemark.common.wire.ScheduleNote;
+import io.tidemark.replication.log.LogConfig;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
@@ -25,7 +31,12 @@ class ScheduleTest {
     @ParameterizedTest
     @CsvSource({"scheduler-epoch=1800000000, 1800000000000", "scheduler-epoch=1800000000.25, 1800000000250",
         "scheduler-epoch=1800000000.000001, 1800000000001", "scheduler-epoch=0, 0",
-        "scheduler-delay-ms=0, 1700000000000", "scheduler-delay-ms=600000, 1700000600000"})
+        "scheduler-delay-ms=0, 1700000000000", "scheduler-delay-ms=600000, 1700000600000",
+        "scheduler-delay-ms=600000.0, 1700000600000", "scheduler-delay-ms=6e+05, 1700000600000",
+        "scheduler-delay-ms=-3, 1700000000000", "scheduler-delay-ms=1.1368683772161603e-13, 1700000000001",
+        "scheduler-delay-ms=+.5, 1700000000001", "scheduler-epoch=1.9E9, 1900000000000", "scheduler-epoch=-3, 0",
+        "scheduler-epoch=1800000000.2500000001, 1800000000251",
+        "scheduler-delay-ms=99999999999999, 99999999999999"})
     void timeIsNeverRoundedDown(String header, long dueMs) throws Exception {
         assertThat(schedule(header + TO_ORDERS).dueMs()).isEqualTo(dueMs);
     }
@@ -35,9 +46,13 @@ class ScheduleTest {
             scheduler-epoch=1800000000000                          | not milliseconds
             scheduler-epoch=2027-01-04T12:00:00Z                   | seconds since 1970
             scheduler-epoch                                        | seconds since 1970
-            scheduler-delay-ms=-1                                  | whole number
-            scheduler-delay-ms=10m                                 | whole number
-            scheduler-delay-ms=99999999999999999999                | whole number
+            scheduler-epoch=1.8E12                                 | not milliseconds
+            scheduler-delay-ms=NaN                                 | number of milliseconds
+            scheduler-delay-ms=600,000                             | number of milliseconds
+            scheduler-delay-ms=1e999999999                         | number of milliseconds
+            scheduler-delay-ms=10m                                 | number of milliseconds
+            scheduler-delay-ms=99999999999999999999                | number of milliseconds
+            scheduler-epoch=1 scheduler-target-partition=1.5       | number of a partition
             other=1                                                | either
             scheduler-epoch=1 scheduler-delay-ms=1                 | not both
             scheduler-epoch=1 scheduler-epoch=2                    | more than once
@@ -48,6 +63,34 @@ class ScheduleTest {
     void malformedHeadersAreRefusedWithTheirCause(String headers, String cause) {
         assertThatExceptionOfType(MalformedSchedule.class).isThrownBy(() -> schedule(headers + TO_ORDERS))
                 .withMessageContaining(cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a=1 scheduler-delay-ms=1500.0 b=2                  | a=1 scheduler-epoch=1700000001.5 b=2
+            scheduler-epoch=1.9E9 scheduler-target-partition=3.0 | scheduler-epoch=1900000000 scheduler-target-partition=3
+            scheduler-epoch=-1                                 | scheduler-epoch=0
+            scheduler-delay-ms=99999999999999                  | scheduler-epoch=99999999999.999
+            """)
+    void logGetsTheDueTimeAndPlainNumbers(String sent, String stored) throws Exception {
+        assertThat(schedule(sent + TO_ORDERS).storedHeaders())
+                .containsExactly(Schedules.headers(stored + TO_ORDERS));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, false, 1700000060", "1600000000000, false, 1700000060", "1700000005000, false, 1700000065",
+        "1700000005000, true, 1700000060"})
+    void delayCountsFromTheArrivalOrFromALaterTimestamp(long timestampMs, boolean logAppendTime, String epoch) {
+        MemoryRecords sent = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(timestampMs,
+                Utils.utf8("id"), new byte[1], Schedules.headers("scheduler-delay-ms=60000" + TO_ORDERS)));
+
+        Valid stored = (Valid) new ScheduleBatch(new TopicIdPartition(Uuid.ONE_UUID, 0, "timers"), sent.buffer())
+                .toStored(null, Schedules.NOW_MS, new LogConfig.Acceptance(1_000, logAppendTime, 0, 0));
+
+        assertThat(MemoryRecords.readableRecords(stored.batch()).records()).singleElement().satisfies(each -> {
+            assertThat(each.timestamp()).isEqualTo(timestampMs);
+            assertThat(each.headers()).isEqualTo(Schedules.headers("scheduler-epoch=" + epoch + TO_ORDERS));
+        });
     }
 
     @Test

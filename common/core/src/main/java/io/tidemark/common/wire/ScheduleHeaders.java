@@ -7,7 +7,7 @@ public final class ScheduleHeaders {
 
     /** When the record is due, in seconds since 1970, with up to three decimal places. */
     public static final String EPOCH = "scheduler-epoch";
-    /** How long after its timestamp the record is due, in milliseconds. */
+    /** How long after its arrival the record is due, in milliseconds. The leader stores {@link #EPOCH} instead. */
     public static final String DELAY_MS = "scheduler-delay-ms";
     public static final String TARGET_TOPIC = "scheduler-target-topic";
     public static final String TARGET_PARTITION = "scheduler-target-partition";

@@ -110,15 +110,10 @@ final class PartitionScheduler {
         long idleMs = lane.idleMs();
         if (idleMs > 0)
             return idleMs;
-        if (isPaused() || !isTimeKnown() || parts.obstacle() != null)
+        if (isPaused() || !context.isTimeKnown() || parts.obstacle() != null)
             return MAX_SLEEP_MS;
         lane.beginRound();
         return lane.idleMs();
-    }
-
-    /** A node that has started with a wrong clock must not deliver before it has compared that with the others. */
-    private boolean isTimeKnown() {
-        return context.clock().isAgreed() || context.images().get().brokers().byId().size() == 1;
     }
 
     private boolean isPaused() {
@@ -139,7 +134,7 @@ final class PartitionScheduler {
                 .setPending(parts.index().size())
                 .setHeld(parts.held().all().stream().mapToLong(HeldTarget::size).sum())
                 .setOverdueMs(hasLoaded && firstDueMs < nowMs ? nowMs - firstDueMs : 0).setLoading(!hasLoaded)
-                .setNowMs(isTimeKnown() ? nowMs : 0).setPaused(isPaused())
+                .setNowMs(context.isTimeKnown() ? nowMs : 0).setPaused(isPaused())
                 .setUnreadable(parts.replay().problem() != null)
                 .setProblem(
                         Stream.of(parts.replay().problem(), parts.obstacle(), first.problem(),

@@ -14,6 +14,7 @@ import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.config.key.MemoryKeys;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.wire.ScheduleHeaders;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
@@ -54,6 +55,7 @@ public final class ScheduleAdmission implements ScheduleValidation {
     private static final long MAX_COPIED_BYTES = 8 << 20;
     private static final Optional<Invalid> BUSY = Optional
             .of(new Invalid(SchemaValidation.RETRY, "The broker is too busy to check the schedules."));
+    private static final String TIME_UNKNOWN = "The leader has not compared its clock with those of the other nodes yet.";
 
     /** The schedules of a batch for one target, as they would be delivered. */
     private record TargetRecords(TargetTopic target, List<Integer> indexes, List<SimpleRecord> records) {}
@@ -81,7 +83,7 @@ public final class ScheduleAdmission implements ScheduleValidation {
         Optional<Invalid> refusal = batch
                 .check((_, record) -> checkHeaders(record, leader.id().partition(), own.partitions().size(),
                         counts))
-                .or(() -> checkBudget(leader, bytes, request, counts));
+                .or(() -> checkBudget(leader, bytes, request, counts)).or(() -> checkClock(batch));
         if (refusal.isPresent() || (counts.isEmpty() && hasOwnClaims(leader, bytes, request)))
             return ScheduleVerdict.of(refusal);
         CompletableFuture<Optional<Map<String, Boolean>>> rights = formerTargets(leader, batch)
@@ -129,6 +131,15 @@ public final class ScheduleAdmission implements ScheduleValidation {
         counts.merge(Schedule.of(record).topic(), 1, Integer::sum);
         return counts.size() <= MAX_TARGETS ? null
                 : "A batch may have at most " + MAX_TARGETS + " target topics.";
+    }
+
+    /** A delay is stored as a due time, which would keep the error of a wrong clock. */
+    private Optional<Invalid> checkClock(ScheduleBatch batch) {
+        if (context.isTimeKnown())
+            return Optional.empty();
+        return batch.check((_, record) -> record.headers().stream()
+                .anyMatch(each -> each.key().equals(ScheduleHeaders.DELAY_MS)) ? TIME_UNKNOWN : null)
+                .map(_ -> new Invalid(SchemaValidation.RETRY, TIME_UNKNOWN));
     }
 
     /** Tombstones free memory, and so are never refused, except in a client's transaction: they take more until its end. */

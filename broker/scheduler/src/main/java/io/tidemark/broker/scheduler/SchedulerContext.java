@@ -22,6 +22,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 public record SchedulerContext(MetadataCache images, Clock clock, Randomness randomness, Executor io,
         MemoryBudget budget, Runnable createTransactionTopic, int transactionTimeoutMs, WriterRights writers,
         LaneResources first, LaneResources retries) {
+    /** A node that has started with a wrong clock must not use it before it has compared it with those of the others. */
+    boolean isTimeKnown() {
+        return clock.isAgreed() || images.get().brokers().byId().size() == 1;
+    }
+
     /**
      * What the lanes of one kind share. The kinds share nothing, so that a target which does not respond holds up only
      * retries.

@@ -124,6 +124,10 @@ public final class ScheduleFuzzer implements FuzzTarget {
                         ScheduleHeaders.TIMESTAMP);
         assertThat(MemoryRecords.withRecords(Compression.NONE, delivery).sizeInBytes())
                 .isLessThanOrEqualTo(RecordBatch.HEADER_BYTES + Schedule.sizeOf(delivery));
+        Schedule stored = Schedule.of(new ScheduleRecord(record.offset(), 0, record.key(), record.value(),
+                schedule.storedHeaders(), record.bytes(), false));
+        assertThat(stored.dueMs()).isEqualTo(schedule.dueMs());
+        assertThat(stored.partition()).isEqualTo(schedule.partition());
         return schedule.dueMs();
     }
 

@@ -86,6 +86,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private Shard.Timer timeout;
     private boolean keepsAlive = true;
     private boolean isHeadRequest;
+    /** Whether a stream is sent in chunks. Without them, some libraries wait until their buffer is full. */
+    private boolean takesChunks;
     /** Whether the current request has arrived to its end. */
     private boolean isReceived;
     private boolean isForRecords;
@@ -145,6 +147,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         isReceived = false;
         receivedBytes = 0;
         isHeadRequest = request.method().equals(HttpMethod.HEAD);
+        takesChunks = !isHeadRequest && request.protocolVersion().equals(HttpVersion.HTTP_1_1);
         keepsAlive = HttpUtil.isKeepAlive(request);
         requireDecoded(request);
         declaredCharset = HttpUtil.getCharset(request, StandardCharsets.UTF_8);
@@ -349,11 +352,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             return;
         }
         long length = reply.body().remaining() + reply.rest().length();
-        // With 304 it would be the length of the cached copy (RFC 9110, 8.6).
-        if (reply.stream().isPresent())
+        if (reply.stream().isPresent()) {
             keepsAlive = false;
-        else if (!response.status().equals(HttpResponseStatus.NOT_MODIFIED))
+            HttpUtil.setTransferEncodingChunked(response, takesChunks);
+        } else if (!response.status().equals(HttpResponseStatus.NOT_MODIFIED)) {
+            // With 304 it would be the length of the cached copy (RFC 9110, 8.6).
             response.headers().set("Content-Length", length);
+        }
         response.headers().set("Connection", keepsAlive ? "keep-alive" : "close");
         service.addHeaders(head, reply.status(), response.headers());
         keepsAlive = HttpUtil.isKeepAlive(response);
@@ -400,6 +405,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         enter(new State.Calling());
         CompletableFuture.completedFuture(stream).thenCompose(ReplyStream::next).exceptionally(failure -> {
             internalError(failure);
+            // Without the last chunk, the client can tell that the reply is incomplete.
+            channel.close();
             return Optional.empty();
         }).thenAcceptAsync(piece -> onPiece(piece, stream), server.loop());
     }
@@ -410,7 +417,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             return;
         }
         enter(new State.Replying());
-        if (piece.isPresent() && body.tryHold(piece.get()))
+        if (piece.isEmpty())
+            writeChunk(ByteBuffer.allocate(0), HttpReply.Streamed.NONE, 0, null);
+        else if (body.tryHold(piece.get()))
             writeChunk(piece.get(), HttpReply.Streamed.NONE, piece.get().remaining(), stream);
         else
             channel.close();

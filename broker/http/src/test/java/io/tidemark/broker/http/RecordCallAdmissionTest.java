@@ -147,9 +147,27 @@ class RecordCallAdmissionTest {
     }
 
     @Test
-    void aStreamHasNoLengthAndEndsWithItsConnection() throws Exception {
-        Queue<String> pieces = new ArrayDeque<>(List.of("x".repeat(50_000), "end\r\n\r\n"));
+    void aStreamComesInChunksAndLacksTheLastOneIfItFails() throws Exception {
         RawHttpClient client = node.connect().send(LATER);
+        Queue<String> pieces = new ArrayDeque<>(List.of("", "more"));
+        node.records.calls.take().reply()
+                .complete(new HttpReply(200, Map.of(), StandardCharsets.UTF_8.encode("begin"),
+                        () -> completedFuture(
+                                Optional.ofNullable(pieces.poll()).map(StandardCharsets.UTF_8::encode))));
+        RawHttpClient failing = node.connect().send(LATER);
+        node.records.calls.take().reply()
+                .complete(new HttpReply(200, Map.of(), StandardCharsets.UTF_8.encode("begin"),
+                        () -> CompletableFuture.failedFuture(new IllegalStateException("of a test"))));
+
+        assertThat(client.readHead()).containsIgnoringCase("Transfer-Encoding: chunked");
+        assertThat(client.readRest()).isEqualTo("5\r\nbegin\r\n4\r\nmore\r\n0\r\n\r\n");
+        assertThat(failing.readRest()).endsWith("5\r\nbegin\r\n");
+    }
+
+    @Test
+    void aStreamForHttp10HasNoLengthAndEndsWithItsConnection() throws Exception {
+        Queue<String> pieces = new ArrayDeque<>(List.of("x".repeat(50_000), "end\r\n\r\n"));
+        RawHttpClient client = node.connect().send(LATER.replace("1.1", "1.0"));
 
         node.records.calls.take().reply()
                 .complete(new HttpReply(200, Map.of(), StandardCharsets.UTF_8.encode("begin"),

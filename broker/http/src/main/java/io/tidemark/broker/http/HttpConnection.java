@@ -106,13 +106,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         this.channel = channel;
         this.client = client;
         this.decoder = decoder;
-        timeout = server.loop().schedule(server.limits().timeoutMs(), this::onTimeout);
+        timeout = server.loop().schedule(server.limits().idleMs(), this::onTimeout);
     }
 
     private void enter(State next) {
         server.unproven().remove(eviction);
         state = next;
-        restartTimer(server.limits().timeoutMs());
+        restartTimer(next instanceof State.Idle ? server.limits().idleMs() : server.limits().timeoutMs());
         if (next instanceof State.Idle || next instanceof State.Receiving)
             decoder.resume();
         else
@@ -360,6 +360,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             response.headers().set("Content-Length", length);
         }
         response.headers().set("Connection", keepsAlive ? "keep-alive" : "close");
+        response.headers().set("Date", server.date());
         service.addHeaders(head, reply.status(), response.headers());
         keepsAlive = HttpUtil.isKeepAlive(response);
         server.replied(reply.status());

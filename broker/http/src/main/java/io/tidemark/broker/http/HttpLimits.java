@@ -4,10 +4,11 @@ package io.tidemark.broker.http;
  * The bounds of an HTTP server.
  *
  * @param maxBufferedBytes the heap for the bodies of all requests and replies
- * @param timeoutMs how long a connection may wait for each of these: a request's head, its body, the reply, and the
- *     client's reading of the reply
+ * @param timeoutMs how long a connection may wait for each of these: a request's body, the reply, and the client's
+ *     reading of the reply
+ * @param idleMs how long a connection may wait for the head of its next request
  */
-public record HttpLimits(int maxConnections, long maxBufferedBytes, long timeoutMs) {
+public record HttpLimits(int maxConnections, long maxBufferedBytes, long timeoutMs, long idleMs) {
     /** A full chunk of Fluent Bit, 2 MB of MessagePack, becomes up to 7 MB of JSON. */
     public static final int MAX_RECORDS_BODY_BYTES = 8 << 20;
     static final int MAX_LINE_BYTES = 8 << 10;
@@ -29,6 +30,14 @@ public record HttpLimits(int maxConnections, long maxBufferedBytes, long timeout
     private static final int BUFFERED_ONE_IN = 8;
     private static final int RESERVED_ONE_IN = 4;
     private static final int TIMEOUT_MS = 60_000;
+
+    public HttpLimits(int maxConnections, long maxBufferedBytes, long timeoutMs) {
+        this(maxConnections, maxBufferedBytes, timeoutMs, timeoutMs);
+    }
+
+    public HttpLimits withIdleMs(long ms) {
+        return new HttpLimits(maxConnections, maxBufferedBytes, timeoutMs, ms);
+    }
 
     /** Returns how many connections may be used for records. The others remain for the registry and the console. */
     public int maxRecordConnections() {

@@ -50,7 +50,7 @@ public final class HttpListener {
         try {
             server = new HttpServer(HttpEndpoint.NAME,
                     new InetSocketAddress(InetAddress.getAllByName(configured.host())[0], configured.port()),
-                    limits, node, node.faults());
+                    limits, node, node.clock(), node.faults());
         } catch (IOException | UnsupportedAddressTypeException e) {
             throw cannotBind(configured, e);
         }
@@ -100,10 +100,7 @@ public final class HttpListener {
             BrowserGuard browsers)
             implements
                 HttpConnection.Service {
-        private static final Map<String, String> PREFLIGHT = Map.of("Access-Control-Allow-Methods",
-                "GET, POST",
-                "Access-Control-Allow-Headers", "Authorization, Cache-Control, Content-Type, Last-Event-ID",
-                "Access-Control-Max-Age", "600");
+        private static final String USUAL_HEADERS = "Authorization, Cache-Control, Content-Type, Last-Event-ID";
 
         @Override
         public void onAccepted(SocketChannel channel, InetAddress client) {
@@ -161,10 +158,7 @@ public final class HttpListener {
                 browsers.checkRecords(head.headers());
             else if (head.method().equals("OPTIONS"))
                 // A browser sends no credentials with it.
-                return completedFuture(AdmittedRequest
-                        .answered(
-                                new HttpReply(HttpResponseStatus.OK.code(), PREFLIGHT,
-                                        ByteBuffer.allocate(0))));
+                return completedFuture(AdmittedRequest.answered(preflight(head)));
             Optional<BodyParts> parts = head.headers().containsKey("transfer-encoding") ? records.partsOf(head)
                     : Optional.empty();
             // A stream may outlast its password or its token, so each part logs in again.
@@ -187,9 +181,18 @@ public final class HttpListener {
                             : CompletableFuture.failedFuture(failure)));
         }
 
+        /** Libraries for tracing add headers of their own, so an allowed page may send whichever it asks for. */
+        private static HttpReply preflight(RequestHead head) {
+            return new HttpReply(HttpResponseStatus.OK.code(),
+                    Map.of("Access-Control-Allow-Methods", "GET, POST", "Access-Control-Allow-Headers",
+                            head.headers().getOrDefault("access-control-request-headers", USUAL_HEADERS),
+                            "Access-Control-Max-Age", "600", "Vary", "Access-Control-Request-Headers"),
+                    ByteBuffer.allocate(0));
+        }
+
         /** Lets an allowed page read a reply, also a refusal. */
         private void addCorsHeaders(RequestHead head, HttpHeaders headers) {
-            headers.set("Vary", "Origin");
+            headers.add("Vary", "Origin");
             allowedOrigin(head).ifPresent(origin -> headers.set("Access-Control-Allow-Origin", origin)
                     .set("Access-Control-Allow-Credentials", "true")
                     .set("Access-Control-Expose-Headers", "Retry-After"));

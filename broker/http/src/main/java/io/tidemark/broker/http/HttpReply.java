@@ -2,9 +2,12 @@ package io.tidemark.broker.http;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The response to a call. The listener adds the length of the body, which it only reads, unless a stream follows it.
@@ -37,6 +40,14 @@ public record HttpReply(int status, Map<String, String> headers, ByteBuffer body
 
     public HttpReply withHeaders(Map<String, String> all) {
         return new HttpReply(status, all, body, rest, stream, onDiscarded);
+    }
+
+    /** Adds the header Allow, which a reply with 405 must have. The listener serves HEAD wherever there is GET. */
+    public HttpReply allowing(Stream<String> methods) {
+        Map<String, String> all = new HashMap<>(headers);
+        all.put("Allow", methods.distinct().sorted().map(each -> each.equals("GET") ? "GET, HEAD" : each)
+                .collect(Collectors.joining(", ")));
+        return withHeaders(all);
     }
 
     public HttpReply whenDiscarded(Runnable action) {

@@ -10,6 +10,7 @@ import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.tidemark.broker.net.ClientListener;
@@ -19,6 +20,7 @@ import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.metrics.MetricFamily;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.system.DirectMemory;
@@ -26,6 +28,8 @@ import io.tidemark.common.system.ShardGroup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.Date;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,6 +49,7 @@ final class HttpServer implements MetricSource {
     private final InetSocketAddress address;
     private final HttpLimits limits;
     private final @Nullable HttpEnvironment node;
+    private final Clock clock;
     private final MemoryBudget bodies;
     private final UnprovenBodies unproven;
     private final ShardGroup loops;
@@ -63,11 +68,12 @@ final class HttpServer implements MetricSource {
      * @param node null if clients of other ports must not keep a connection out, as for health checks
      */
     HttpServer(String name, InetSocketAddress wanted, HttpLimits limits, @Nullable HttpEnvironment node,
-            FaultHandler faults) throws IOException {
+            Clock clock, FaultHandler faults) throws IOException {
         reserved = ReservedAddress.of(wanted);
         address = new InetSocketAddress(wanted.getAddress(), reserved.port());
         this.limits = limits;
         this.node = node;
+        this.clock = clock;
         bodies = new MemoryBudget(limits.maxBufferedBytes());
         unproven = new UnprovenBodies(limits);
         loops = ShardGroup.start(name, 1, faults);
@@ -89,6 +95,11 @@ final class HttpServer implements MetricSource {
 
     UnprovenBodies unproven() {
         return unproven;
+    }
+
+    /** Returns the value of the header Date. */
+    String date() {
+        return DateFormatter.format(Date.from(Instant.ofEpochMilli(clock.wallMs())));
     }
 
     /** Starts to accept connections. */

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.netty.channel.Channel;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
@@ -20,8 +19,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.time.Instant;
-import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +37,6 @@ public final class MonitoringServer implements HttpConnection.Service {
 
     private final Supplier<List<String>> notReadyBecause;
     private final KnownHosts hosts;
-    private final Clock clock;
     private final HttpServer server;
     private final BoundedPool readiness;
     private final MetricCollector collector;
@@ -58,13 +54,12 @@ public final class MonitoringServer implements HttpConnection.Service {
             throw new IOException("unknown host");
         this.notReadyBecause = notReadyBecause;
         this.hosts = hosts;
-        this.clock = clock;
         // An error here must not halt the node, which serves clients without metrics, too.
         FaultHandler faults = (message, cause) -> {
             LOG.error("{}", message, cause);
             return new IllegalStateException(message, cause);
         };
-        server = new HttpServer("monitoring", address, limits, null, faults);
+        server = new HttpServer("monitoring", address, limits, null, clock, faults);
         readiness = new BoundedPool("readiness", 1, limits.maxConnections(), faults);
         collector = new MetricCollector(sources, server.loop(), clock, faults);
         server.serve(this);
@@ -130,7 +125,6 @@ public final class MonitoringServer implements HttpConnection.Service {
     public void addHeaders(Optional<RequestHead> head, int status, HttpHeaders headers) {
         // Idle connections would use up the few that are allowed.
         headers.set("Connection", "close");
-        headers.set("Date", DateFormatter.format(Date.from(Instant.ofEpochMilli(clock.wallMs()))));
         if (status == HttpResponseStatus.METHOD_NOT_ALLOWED.code())
             headers.set("Allow", "GET");
     }

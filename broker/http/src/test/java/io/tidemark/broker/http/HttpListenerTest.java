@@ -187,6 +187,26 @@ class HttpListenerTest {
     }
 
     @Test
+    void aConnectionMayBeIdleForLongerThanARequestMayTake() throws Exception {
+        restart(new HttpLimits(10, 1 << 20, 1_000).withIdleMs(60_000), "");
+        RawHttpClient unused = node.connect();
+        RawHttpClient used = node.connect();
+        used.get("/");
+
+        assertThat(node.connect().send(CHUNKED + "5\nab").read().status()).isEqualTo(408);
+
+        assertThat(unused.get("/").status()).isEqualTo(200);
+        assertThat(used.get("/").status()).isEqualTo(200);
+    }
+
+    @Test
+    void repliesAndRefusalsHaveADate() throws Exception {
+        node.clock.jumpWallMs(784_111_777_000L - node.clock.wallMs());
+        for (String target : List.of("/", "/%zz"))
+            assertThat(node.connect().get(target).head()).contains("Date: Sun, 06 Nov 1994 08:49:37 GMT");
+    }
+
+    @Test
     void idleAndSlowClientsAreDisconnected() throws Exception {
         restart(new HttpLimits(10, 1 << 30, 2_000), "");
         RawHttpClient idle = node.connect();

@@ -115,6 +115,16 @@ class RecordCallAdmissionTest {
     }
 
     @Test
+    void onlyAListedOriginMaySendTheHeadersThatItAsksFor() throws Exception {
+        String preflight = "OPTIONS /records HTTP/1.1\nOrigin: %s\nAccess-Control-Request-Headers: b3,traceparent\n\n";
+
+        assertThat(node.connect().send(preflight.formatted(FakeRecords.ALLOWED_ORIGIN)).read().head())
+                .contains("Allow-Headers: b3,traceparent");
+        assertThat(node.connect().send(preflight.formatted("https://other.example")).read().head())
+                .contains(" 403 ").doesNotContain("Allow-Headers");
+    }
+
+    @Test
     void aCallIsInterruptedWhenItsClientHasGone() throws Exception {
         RawHttpClient client = node.connect().send(LATER);
         FakeRecords.OpenCall open = node.records.calls.take();
@@ -160,8 +170,8 @@ class RecordCallAdmissionTest {
                         () -> CompletableFuture.failedFuture(new IllegalStateException("of a test"))));
 
         assertThat(client.readHead()).containsIgnoringCase("Transfer-Encoding: chunked");
-        assertThat(client.readRest()).isEqualTo("5\r\nbegin\r\n4\r\nmore\r\n0\r\n\r\n");
-        assertThat(failing.readRest()).endsWith("5\r\nbegin\r\n");
+        assertThat(client.readRest()).isEqualTo("5\nbegin\n4\nmore\n0\n\n");
+        assertThat(failing.readRest()).endsWith("5\nbegin\n");
     }
 
     @Test

@@ -135,7 +135,9 @@ final class RestApplication {
         if (matching.isEmpty())
             throw new RestError(404, 404, "There is no such path; GET /openapi.json lists them.");
         return matching.stream().filter(each -> each.method().equals(method)).findFirst()
-                .orElseThrow(() -> new RestError(405, 405, "This path has only " + matching + "."));
+                .orElseGet(() -> new RestRoute(method, List.of(), _ -> completedFuture(
+                        JsonReplies.failure(new RestError(405, 405, "This path has only " + matching + "."))
+                                .allowing(matching.stream().map(RestRoute::method)))));
     }
 
     void onBrokersChanged(IntPredicate isAlive) {

@@ -178,7 +178,8 @@ final class BrokerNode {
         http = new HttpListener(httpEndpoint,
                 new HttpEnvironment(config, environment.clock(), environment.randomness(),
                         environment.faults(), security, () -> images.get().access(), network.quota()),
-                HttpLimits.forHeap(Runtime.getRuntime().maxMemory()));
+                HttpLimits.forHeap(Runtime.getRuntime().maxMemory())
+                        .withIdleMs(config.get(ListenerKeys.HTTP_CONNECTIONS_MAX_IDLE_MS)));
         network.include(http::openConnections);
     }
 

@@ -242,6 +242,15 @@ class RecordsOverHttpTest {
     }
 
     @Test
+    void aWrongMethodIsToldTheAllowedOnes() throws Exception {
+        assertThat(node.get(ROOT, "/queues/g/receive").headers().firstValue("Allow")).hasValue("POST");
+        assertThat(node.post(ROOT, "/brokers", JSON, "{}").headers().firstValue("Allow"))
+                .hasValue("GET, HEAD");
+        assertThat(node.post(ROOT, "/contexts/a/config", JSON, "{}").headers().firstValue("Allow"))
+                .hasValue("DELETE, GET, HEAD, PUT");
+    }
+
+    @Test
     void aStreamTellsItsPositionFollowsTheLogAndResumes() throws Exception {
         node.createTopic("events", 1, Map.of());
         node.write("events", 0, "old");

@@ -61,8 +61,10 @@ public final class RegistryApplication implements HttpApplication {
             return exchange.atOnce().map(CompletableFuture::completedFuture)
                     .orElseGet(exchange::whenUpToDate);
         } catch (RuntimeException e) {
+            HttpReply refusal = RegistryReplies.failure(RegistryReplies.DEFAULT_TYPE, e);
             return CompletableFuture
-                    .completedFuture(RegistryReplies.failure(RegistryReplies.DEFAULT_TYPE, e));
+                    .completedFuture(refusal.status() == RegistryError.METHOD_NOT_ALLOWED.status()
+                            ? refusal.allowing(RoutedCall.methods(call, ROUTES)) : refusal);
         }
     }
 

@@ -5,6 +5,7 @@ import io.tidemark.broker.registry.state.RegistryError;
 import io.tidemark.broker.registry.state.SubjectName;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A call with its route.
@@ -15,10 +16,9 @@ import java.util.Optional;
 record RoutedCall(HttpCall call, RegistryRoute route, Optional<String> context, List<String> path) {
 
     static RoutedCall of(HttpCall call, List<RegistryRoute> routes) {
-        List<String> full = call.path();
-        Optional<String> context = full.size() > 2 && full.getFirst().equals("contexts")
-                ? Optional.of(contextName(full.get(1))) : Optional.empty();
-        List<String> path = context.isPresent() ? full.subList(2, full.size()) : full;
+        List<String> path = withoutContext(call.path());
+        Optional<String> context = path.size() < call.path().size()
+                ? Optional.of(contextName(call.path().get(1))) : Optional.empty();
         List<RegistryRoute> matching = routes.stream().filter(each -> each.matches(path)).toList();
         if (matching.isEmpty())
             throw RegistryError.UNKNOWN_ROUTE.exception("The schema registry has no such path.");
@@ -26,6 +26,16 @@ record RoutedCall(HttpCall call, RegistryRoute route, Optional<String> context, 
                 .map(route -> new RoutedCall(call, route, context, path))
                 .orElseThrow(() -> RegistryError.METHOD_NOT_ALLOWED
                         .exception("This path has only " + matching + "."));
+    }
+
+    /** Returns the methods that the path of a call has. */
+    static Stream<String> methods(HttpCall call, List<RegistryRoute> routes) {
+        return routes.stream().filter(each -> each.matches(withoutContext(call.path())))
+                .map(RegistryRoute::method);
+    }
+
+    private static List<String> withoutContext(List<String> path) {
+        return path.size() > 2 && path.getFirst().equals("contexts") ? path.subList(2, path.size()) : path;
     }
 
     private static String contextName(String segment) {

@@ -205,6 +205,10 @@ public final class ListenerKeys {
             .own().served()
             .doc("Further names of `http.listener` and `metrics.listener`, such as that of a proxy, which the checks of the headers Host "
                     + "and Origin accept.");
+    public static final ConfigKey<Long> HTTP_CONNECTIONS_MAX_IDLE_MS = TABLE
+            .ms("http.connections.max.idle.ms", 75_000L).atLeast(1_000L).own().served()
+            .doc("A connection of `http.listener` that sends no request for this long is closed. It must be longer than "
+                    + "the idle time of a load balancer in front of the listener.");
     public static final ConfigKey<String> CONTROLLER_LISTENER_TLS = TABLE
             .text("controller.listener.tls", "required").oneOf("required", "preferred", "accepted").own()
             .served()

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the body of a connection's request, and counts first that and then the reply in the listener's budget. Only
@@ -21,14 +22,16 @@ final class BodyBuffer {
     private static final byte[] EMPTY = {};
 
     private final MemoryBudget budget;
+    private final ReadReplies reads;
     private byte[] bytes = EMPTY;
     private int length;
     private long countedBytes;
     private long reservedBytes;
     private int expectedBytes;
 
-    BodyBuffer(MemoryBudget budget) {
+    BodyBuffer(MemoryBudget budget, ReadReplies reads) {
         this.budget = budget;
+        this.reads = reads;
     }
 
     /**
@@ -44,7 +47,8 @@ final class BodyBuffer {
     void append(ByteBuf content) throws HttpRefusal {
         int end = length + content.readableBytes();
         int heapBytes = HEAP_PER_BYTE * end;
-        if (heapBytes > HttpLimits.CHUNK_BYTES && !budget.admits(reservedBytes + heapBytes - countedBytes))
+        if (heapBytes > HttpLimits.CHUNK_BYTES
+                && !reads.makeRoom(reservedBytes + heapBytes - countedBytes, false))
             throw HttpRefusal.noMemory();
         count(heapBytes);
         if (end > bytes.length)
@@ -85,20 +89,26 @@ final class BodyBuffer {
         return taken;
     }
 
-    /** Counts a reply instead of the request. It exists already, so it is admitted unless the budget is used up. */
-    boolean tryHold(ByteBuffer reply) {
+    /**
+     * Counts a reply instead of the request. It exists already, so it is admitted unless the budget is used up.
+     *
+     * @param abort ends the reply to a read when its memory is needed; null for other replies
+     */
+    boolean tryHold(ByteBuffer reply, @Nullable Runnable abort) {
         release();
         int size = reply.remaining();
-        if (size > HttpLimits.CHUNK_BYTES && !budget.admits(reservedBytes / 2 + 1))
+        if (size > HttpLimits.CHUNK_BYTES && !reads.makeRoom(reservedBytes / 2 + 1, abort != null))
             return false;
         count(size);
+        if (abort != null)
+            reads.add(this, size, abort);
         return true;
     }
 
     /** Counts what a {@link StreamedRequest} holds instead of a body, and returns whether there is room for more. */
     boolean holdStreamed(long heapBytes) {
         count(heapBytes);
-        return heapBytes <= HttpLimits.CHUNK_BYTES || budget.admits(reservedBytes + 1);
+        return heapBytes <= HttpLimits.CHUNK_BYTES || reads.makeRoom(reservedBytes + 1, false);
     }
 
     /** Returns whether a stream may run ahead of its client. That must leave half of the memory for records to others. */
@@ -106,7 +116,13 @@ final class BodyBuffer {
         return budget.usedBytes() < (budget.limitBytes() - reservedBytes) / 2;
     }
 
+    /** Notes that the client has taken a part of the reply. */
+    void onProgress() {
+        reads.onProgress(this);
+    }
+
     void release() {
+        reads.remove(this);
         bytes = EMPTY;
         length = 0;
         count(0);

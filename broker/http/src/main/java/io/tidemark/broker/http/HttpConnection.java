@@ -52,6 +52,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         CompletableFuture<AdmittedRequest> admit(RequestHead head, HttpRequest request, Channel channel,
                 InetAddress client) throws HttpRefusal;
 
+        /** Returns whether a request reads records. */
+        default boolean isRead(RequestHead head) {
+            return false;
+        }
+
         /** Returns the reply to a refused request, given the latest head that was valid. */
         HttpReply refusal(Optional<RequestHead> head, int status, String message);
 
@@ -91,6 +96,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** Whether the current request has arrived to its end. */
     private boolean isReceived;
     private boolean isForRecords;
+    private boolean isForReads;
+    /** Whether the current request reads records. */
+    private boolean isRead;
     /** Tells the latest call for records to stop waiting. */
     private CompletableFuture<Void> interrupted = new CompletableFuture<>();
     private long receivedBytes;
@@ -188,6 +196,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void countRecords(boolean asksForRecords) throws HttpRefusal {
+        isRead = asksForRecords && service.isRead(head.orElseThrow());
+        if (isRead && !isForReads)
+            server.useForReads();
+        isForReads |= isRead;
         if (asksForRecords && !isForRecords)
             server.useForRecords();
         isForRecords |= asksForRecords;
@@ -323,7 +335,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     // ---- the reply
 
     private void onResult(HttpReply reply) {
-        if (!(state instanceof State.Closed) && body.tryHold(reply.body())) {
+        if (!(state instanceof State.Closed) && tryHold(reply.body(), reply.onDiscarded())) {
             send(reply);
             return;
         }
@@ -333,6 +345,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             release();
         else
             refuse(HttpRefusal.noMemory());
+    }
+
+    private boolean tryHold(ByteBuffer reply, Runnable onAborted) {
+        return body.tryHold(reply, !isRead ? null : () -> {
+            body.release();
+            channel.close();
+            onAborted.run();
+        });
     }
 
     private void refuse(HttpRefusal refusal) {
@@ -376,6 +396,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
      */
     private void writeChunk(ByteBuffer current, HttpReply.Streamed rest, long leftBytes,
             @Nullable ReplyStream stream) {
+        body.onProgress();
         ByteBuffer piece = current.hasRemaining() || leftBytes == 0 ? current : rest.pieces().get();
         int size = (int) Math.min(leftBytes, Math.min(piece.remaining(), HttpLimits.CHUNK_BYTES));
         ByteBuf chunk = Unpooled.wrappedBuffer(piece.slice(piece.position(), size));
@@ -418,10 +439,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             return;
         }
         enter(new State.Replying());
-        if (piece.isEmpty())
-            writeChunk(ByteBuffer.allocate(0), HttpReply.Streamed.NONE, 0, null);
-        else if (body.tryHold(piece.get()))
+        if (piece.isPresent() && tryHold(piece.get(), () -> {}))
             writeChunk(piece.get(), HttpReply.Streamed.NONE, piece.get().remaining(), stream);
+        else if (piece.isEmpty() || isRead)
+            // A reader loses nothing with a piece that has no room, since it resumes after the one before.
+            writeChunk(ByteBuffer.allocate(0), HttpReply.Streamed.NONE, 0, null);
         else
             channel.close();
     }
@@ -493,7 +515,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void release() {
         body.release();
-        server.closed(client, isForRecords);
+        server.closed(client, isForRecords, isForReads);
     }
 
     @Override

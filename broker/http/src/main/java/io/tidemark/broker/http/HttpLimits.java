@@ -22,6 +22,8 @@ public record HttpLimits(int maxConnections, long maxBufferedBytes, long timeout
     static final int WHOLE_BODY_BYTES = 128 << 10;
     /** The most that is read or written at once. A body that takes no more heap is never refused for lack of it. */
     static final int CHUNK_BYTES = 16 << 10;
+    /** What the kernel takes beyond the bytes in flight. It would take megabytes for each client that does not read. */
+    static final long MAX_UNSENT_BYTES = 64 << 10;
     /** How long the rest of a refused request is discarded. Closing at once would reset the connection, reply and all. */
     static final int LINGER_MS = 5_000;
 
@@ -29,6 +31,7 @@ public record HttpLimits(int maxConnections, long maxBufferedBytes, long timeout
     private static final int HEAP_BYTES_PER_CONNECTION = 256 << 10;
     private static final int BUFFERED_ONE_IN = 8;
     private static final int RESERVED_ONE_IN = 4;
+    private static final int FOR_WRITES_ONE_IN = 8;
     private static final int TIMEOUT_MS = 60_000;
 
     public HttpLimits(int maxConnections, long maxBufferedBytes, long timeoutMs) {
@@ -42,6 +45,11 @@ public record HttpLimits(int maxConnections, long maxBufferedBytes, long timeout
     /** Returns how many connections may be used for records. The others remain for the registry and the console. */
     public int maxRecordConnections() {
         return maxConnections - Math.ceilDiv(maxConnections, RESERVED_ONE_IN);
+    }
+
+    /** Returns how many of the connections for records may be used for reads. The others remain for writes. */
+    int maxReadConnections() {
+        return maxRecordConnections() - Math.ceilDiv(maxRecordConnections(), FOR_WRITES_ONE_IN);
     }
 
     /** Returns the limits that suit a heap of this size. */

@@ -131,9 +131,14 @@ public final class HttpListener {
         }
 
         @Override
+        public boolean isRead(RequestHead head) {
+            return records.isRead(head);
+        }
+
+        @Override
         public HttpReply refusal(Optional<RequestHead> head, int status, String message) {
             if (head.filter(records::serves).isPresent())
-                return records.refusal(status, message);
+                return records.refusal(head.orElseThrow(), status, message);
             return pages.isPresent() && head.filter(pages.get()::serves).isPresent()
                     ? pages.get().refusal(status, message) : application.refusal(status, message);
         }

@@ -34,9 +34,9 @@ public final class HttpRefusal extends Exception {
                 "The login has failed; the node's log has the reason.");
     }
 
-    static HttpRefusal tooManyForRecords(int maxConnections) {
+    static HttpRefusal tooManyConnections(int maxConnections, String use) {
         return new HttpRefusal(HttpResponseStatus.SERVICE_UNAVAILABLE, "This node has reached its limit of "
-                + maxConnections + " connections for records; try again, or use another node.");
+                + maxConnections + " connections for " + use + "; try again, or use another node.");
     }
 
     static HttpRefusal noMemory() {

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 /**
  * The response to a call. The listener adds the length of the body, which it only reads, unless a stream follows it.
  *
- * @param onDiscarded is called on the event loop if none of it is sent: its client has gone, or there is no memory for it
+ * @param onDiscarded is called on the event loop if none of it is sent: its client has gone, or there is no memory for it.
+ *     It is also called if the reply to a read is aborted to free its memory.
  */
 public record HttpReply(int status, Map<String, String> headers, ByteBuffer body, Streamed rest,
         Optional<ReplyStream> stream, Runnable onDiscarded) {

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
@@ -52,15 +53,19 @@ final class HttpServer implements MetricSource {
     private final Clock clock;
     private final MemoryBudget bodies;
     private final UnprovenBodies unproven;
+    private final ReadReplies reads;
     private final ShardGroup loops;
     private final ChannelGroup connections;
     private final AtomicInteger open = new AtomicInteger();
     private final AtomicLong refusedConnections = new AtomicLong();
+    private final AtomicLong refusedReads = new AtomicLong();
     private final Map<Integer, Long> repliesByStatus = new ConcurrentSkipListMap<>(
             Map.of(HttpResponseStatus.OK.code(), 0L));
     private @Nullable Channel listening;
     /** The open connections that have asked for records. Owned by the event loop. */
     private int recordConnections;
+    /** Those of them that have read records. Owned by the event loop. */
+    private int readConnections;
 
     /**
      * Reserves the address. Connections are refused until {@link #serve}.
@@ -76,6 +81,7 @@ final class HttpServer implements MetricSource {
         this.clock = clock;
         bodies = new MemoryBudget(limits.maxBufferedBytes());
         unproven = new UnprovenBodies(limits);
+        reads = new ReadReplies(bodies, clock);
         loops = ShardGroup.start(name, 1, faults);
         connections = new DefaultChannelGroup(loops.shard(0).eventLoop());
     }
@@ -138,10 +144,12 @@ final class HttpServer implements MetricSource {
         }
         open.incrementAndGet();
         connections.add(channel);
+        // Other transports than epoll ignore it.
+        channel.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, HttpLimits.MAX_UNSENT_BYTES);
         service.onAccepted(channel, client);
         PausableRequestDecoder decoder = new PausableRequestDecoder(channel, this::hasRoomFor);
         channel.pipeline().addLast(decoder, new HttpResponseEncoder(),
-                new HttpConnection(this, service, new BodyBuffer(bodies), channel, client, decoder));
+                new HttpConnection(this, service, new BodyBuffer(bodies, reads), channel, client, decoder));
     }
 
     private boolean hasRoomFor(int directBytes) {
@@ -152,11 +160,22 @@ final class HttpServer implements MetricSource {
     /** Counts a connection among those for records, until it has closed. */
     void useForRecords() throws HttpRefusal {
         if (recordConnections >= limits.maxRecordConnections())
-            throw HttpRefusal.tooManyForRecords(limits.maxRecordConnections());
+            throw HttpRefusal.tooManyConnections(limits.maxRecordConnections(), "records");
         recordConnections++;
     }
 
-    void closed(InetAddress client, boolean wasForRecords) {
+    /** Counts a connection among those for reads, until it has closed. */
+    void useForReads() throws HttpRefusal {
+        if (readConnections >= limits.maxReadConnections()) {
+            refusedReads.incrementAndGet();
+            throw HttpRefusal.tooManyConnections(limits.maxReadConnections(), "reads");
+        }
+        readConnections++;
+    }
+
+    void closed(InetAddress client, boolean wasForRecords, boolean wasForReads) {
+        if (wasForReads)
+            readConnections--;
         if (wasForRecords)
             recordConnections--;
         if (node != null)
@@ -179,6 +198,11 @@ final class HttpServer implements MetricSource {
         page.counter("tidemark_http_refused_connections_total",
                 "HTTP connections that were closed at a limit.")
                 .add(refusedConnections.get());
+        page.counter("tidemark_http_refused_reads_total",
+                "Reads over HTTP that were refused at the limit of their connections.")
+                .add(refusedReads.get());
+        page.counter("tidemark_http_aborted_reads_total",
+                "Replies to reads over HTTP that were aborted to free their memory.").add(reads.aborted());
         page.gauge("tidemark_http_buffered_bytes", "The heap that bodies of HTTP requests and replies take.")
                 .add(bodies.usedBytes());
         page.counter("tidemark_http_evicted_bodies_total",

@@ -10,6 +10,9 @@ import java.util.concurrent.CompletableFuture;
 public interface RecordApplication {
     boolean serves(RequestHead request);
 
+    /** Returns whether a request that it serves reads records. Reads cannot take the connections and memory of writes. */
+    boolean isRead(RequestHead request);
+
     /** Returns whether pages of an origin, such as {@code https://example.com}, may call it from a browser. */
     boolean allowsOrigin(String origin);
 
@@ -35,5 +38,5 @@ public interface RecordApplication {
     CompletableFuture<HttpReply> handle(RecordCall call, HttpApplication registry);
 
     /** Returns the reply to a request that the listener refuses. */
-    HttpReply refusal(int status, String message);
+    HttpReply refusal(RequestHead request, int status, String message);
 }

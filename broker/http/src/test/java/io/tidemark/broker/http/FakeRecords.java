@@ -25,6 +25,11 @@ final class FakeRecords implements RecordApplication {
     }
 
     @Override
+    public boolean isRead(RequestHead request) {
+        return request.path().contains("read");
+    }
+
+    @Override
     public boolean allowsOrigin(String origin) {
         return origin.equals(ALLOWED_ORIGIN);
     }
@@ -71,7 +76,7 @@ final class FakeRecords implements RecordApplication {
     }
 
     @Override
-    public HttpReply refusal(int status, String message) {
+    public HttpReply refusal(RequestHead request, int status, String message) {
         return TestHttpNode.reply(status, "records refused: " + message);
     }
 }

@@ -54,6 +54,51 @@ class RecordCallAdmissionTest {
     }
 
     @Test
+    void readsLeaveConnectionsToWrites() throws Exception {
+        for (int i = 0; i < 5; i++)
+            assertThat(node.connect().get("/records/read").status()).isEqualTo(200);
+
+        assertThat(node.connect().get("/records/read").body()).contains("limit of 5 connections for reads");
+        assertThat(node.connect().send(post("/records", 1)).read().status()).isEqualTo(200);
+        assertThat(node.metrics()).contains("tidemark_http_refused_reads_total 1\n");
+    }
+
+    @Test
+    void aWriteGetsTheMemoryOfAReplyToARead() throws Exception {
+        AtomicInteger aborted = new AtomicInteger();
+        RawHttpClient unread = read(32 << 20, aborted);
+        assertThat(unread.readHead()).contains(" 200 ");
+
+        assertThat(node.connect().send(post("/records", 100_000)).read().status()).isEqualTo(200);
+
+        assertThat(aborted).hasValue(1);
+        assertThat(unread.readRest().length()).isLessThan(32 << 20);
+        assertThat(node.metrics()).contains("tidemark_http_aborted_reads_total 1\n");
+    }
+
+    @Test
+    void aReadGetsTheMemoryOfAnotherOnlyOnceThatHasStalled() throws Exception {
+        AtomicInteger aborted = new AtomicInteger();
+        assertThat(read(32 << 20, aborted).readHead()).contains(" 200 ");
+        assertThat(read(300_000, new AtomicInteger()).read().status()).isEqualTo(503);
+        assertThat(aborted).hasValue(0);
+
+        // The kernel may still take some of the first reply.
+        do {
+            node.clock.advanceMs(ReadReplies.STALLED_MS);
+        } while (read(300_000, new AtomicInteger()).read().status() != 200);
+
+        assertThat(aborted).hasValue(1);
+    }
+
+    private RawHttpClient read(int replyBytes, AtomicInteger discarded) throws Exception {
+        RawHttpClient client = node.connect().send("GET /records/read/later HTTP/1.1\n\n");
+        node.records.calls.take().reply().complete(new HttpReply(200, Map.of(), ByteBuffer.allocate(replyBytes))
+                .whenDiscarded(discarded::incrementAndGet));
+        return client;
+    }
+
+    @Test
     void recordsLeaveHalfOfTheMemoryToTheRegistry() throws Exception {
         int bytes = BUDGET_BYTES / 5;
         node.connect().send(post("/records/later", bytes));

@@ -48,9 +48,10 @@ final class RestApplication {
 
     private final LinkEnvironment node;
     private final String listener;
-    private final ShardGroup loops;
-    private final BoundedPool workers;
-    private final UserLinks links;
+    /** Serves all but reads and queues. */
+    private final GatewayThreads writers;
+    /** Has its own threads and links, so that no write waits behind the fetches of readers, or their rendering. */
+    private final GatewayThreads readers;
     private final QueueRoutes queues;
     private final List<RestRoute> routes;
 
@@ -59,23 +60,31 @@ final class RestApplication {
             MetadataCache metadata, int shards, long heapBytes, SignedWebhooks webhooks) {
         this.node = node;
         this.listener = listener;
-        loops = ShardGroup.start("rest", 1, node.faults());
-        workers = new BoundedPool("rest-worker",
-                Math.clamp(heapBytes / HEAP_BYTES_PER_WORKER, 2, Math.max(2, shards)), MAX_WAITING_TASKS,
-                node.faults());
+        int threads = Math.clamp(heapBytes / HEAP_BYTES_PER_WORKER, 2, Math.max(2, shards));
+        writers = start("rest", threads, metrics, metadata, heapBytes);
+        readers = start("rest-read", threads - 1, metrics, metadata, heapBytes);
+        Gateway gateway = writers.gateway();
+        SchemaAccess schemas = new SchemaAccess(gateway, registry);
+        SchemaAccess readSchemas = new SchemaAccess(readers.gateway(), registry);
+        queues = new QueueRoutes(readers.gateway(), readSchemas, metadata, SystemRandomness.INSTANCE);
+        routes = routes(new DescribeRoutes(gateway, node.clusterId().get()),
+                new WriteRoutes(gateway, schemas, node.clusterId().get(), heapBytes),
+                new ReadRoutes(readers.gateway(), readSchemas), queues, webhooks);
+    }
+
+    private GatewayThreads start(String name, int threads, RestMetrics metrics, MetadataCache metadata,
+            long heapBytes) {
+        ShardGroup loops = ShardGroup.start(name, 1, node.faults());
+        BoundedPool workers = new BoundedPool(name + "-worker", threads, MAX_WAITING_TASKS, node.faults());
         EventLoopShard loop = loops.shard(0);
-        links = new UserLinks(loop, node.clock(), (broker, events) -> {
+        UserLinks links = new UserLinks(loop, node.clock(), (broker, events) -> {
             BrokerLink link = node.dial(loop, broker, events);
             return link == null ? null : link.named(UserLinks.CLIENT_ID);
         }, metrics, heapBytes);
         Gateway gateway = Gateway.of(node.config().nodeId(), loop, workers, node.clock(), links, metrics,
                 heapBytes, partition -> BrokerClient.leaderIn(metadata.get(), partition),
                 SystemRandomness.INSTANCE);
-        SchemaAccess schemas = new SchemaAccess(gateway, registry);
-        queues = new QueueRoutes(gateway, schemas, metadata, SystemRandomness.INSTANCE);
-        routes = routes(new DescribeRoutes(gateway, node.clusterId().get()),
-                new WriteRoutes(gateway, schemas, node.clusterId().get(), heapBytes),
-                new ReadRoutes(gateway, schemas), queues, webhooks);
+        return new GatewayThreads(gateway, loops, workers);
     }
 
     /** The OpenAPI file describes each of them. */
@@ -89,6 +98,7 @@ final class RestApplication {
                 RestRoute.of("GET /topics/{topic}/partitions/{partition}", describe::partition),
                 RestRoute.of("GET /topics/{topic}/partitions/{partition}/offsets", read::offsets),
                 RestRoute.of("GET /topics/{topic}/partitions/{partition}/records", read::records),
+                RestRoute.of("GET /topics/{topic}/records", read::topic),
                 RestRoute.of("POST /topics/{topic}", write::v2),
                 RestRoute.of("POST /topics/{topic}/partitions/{partition}", write::v2),
                 RestRoute.of("POST /topics/{topic}/webhook", write::webhook),
@@ -109,6 +119,7 @@ final class RestApplication {
     }
 
     CompletableFuture<HttpReply> handle(RecordCall call, HttpApplication registry) {
+        BoundedPool workers = (ReadRoutes.isRead(call.head()) ? readers : writers).workers();
         return completedFuture(call).thenComposeAsync(_ -> route(call, registry), workers)
                 .exceptionally(failure -> JsonReplies.failure(RestError.of(failure)))
                 .thenApply(reply -> JsonReplies.asAccepted(reply, call.head()));
@@ -141,14 +152,22 @@ final class RestApplication {
     }
 
     void onBrokersChanged(IntPredicate isAlive) {
-        loops.shard(0).dispatch(() -> links.abandonFenced(isAlive), () -> {});
+        for (Gateway each : List.of(writers.gateway(), readers.gateway()))
+            each.loop().dispatch(() -> each.links().abandonFenced(isAlive), () -> {});
     }
 
     void close() throws InterruptedException {
         queues.leave().completeOnTimeout(null, CLOSE_MS, TimeUnit.MILLISECONDS).exceptionally(_ -> null)
                 .join();
-        loops.close(CLOSE_MS);
-        workers.close(CLOSE_MS);
+        writers.close();
+        readers.close();
+    }
+
+    private record GatewayThreads(Gateway gateway, ShardGroup loops, BoundedPool workers) {
+        void close() throws InterruptedException {
+            loops.close(CLOSE_MS);
+            workers.close(CLOSE_MS);
+        }
     }
 
     /**

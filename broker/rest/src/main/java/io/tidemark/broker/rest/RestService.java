@@ -14,9 +14,9 @@ import io.tidemark.broker.http.RecordApplication;
 import io.tidemark.broker.http.RecordCall;
 import io.tidemark.broker.http.RequestHead;
 import io.tidemark.broker.registry.validation.ValueSchemas;
-import io.tidemark.broker.rest.call.JsonReplies;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.call.RestMetrics;
+import io.tidemark.broker.rest.read.ReadRoutes;
 import io.tidemark.broker.rest.webhook.SignedWebhooks;
 import io.tidemark.broker.rest.webhook.WebhookSettings;
 import io.tidemark.broker.rest.write.V3Stream;
@@ -72,6 +72,12 @@ public final class RestService implements BrokerService {
             }
 
             @Override
+            public boolean isRead(RequestHead request) {
+                return ReadRoutes.isRead(request) || (request.path().getFirst().equals("queues")
+                        && request.path().getLast().equals("receive"));
+            }
+
+            @Override
             public boolean allowsOrigin(String origin) {
                 return isEnabled && origins.stream().anyMatch(origin::equalsIgnoreCase);
             }
@@ -89,7 +95,7 @@ public final class RestService implements BrokerService {
             @Override
             public CompletableFuture<HttpReply> handle(RecordCall call, HttpApplication registry) {
                 if (!isEnabled)
-                    return completedFuture(refusal(HttpResponseStatus.NOT_FOUND.code(),
+                    return completedFuture(refusal(call.head(), HttpResponseStatus.NOT_FOUND.code(),
                             "This node serves no records over HTTP. To change that, set http.records.enable=true."));
                 if (application == null)
                     application = factory.apply(endpoint.securedAs().name());
@@ -97,8 +103,8 @@ public final class RestService implements BrokerService {
             }
 
             @Override
-            public HttpReply refusal(int status, String message) {
-                return JsonReplies.failure(new RestError(status, status, message));
+            public HttpReply refusal(RequestHead request, int status, String message) {
+                return ReadRoutes.refusal(request, new RestError(status, status, message));
             }
         };
     }

@@ -4,7 +4,8 @@
  *
  * <p>{@code RestApplication} passes a call to a route of {@code write}, {@code read}, {@code queue} or {@code describe}.
  * The pool {@code rest-worker} parses, encodes and renders. The event loop {@code rest-0} owns the links of {@code client}
- * and all that waits. The listener's own loop only moves bytes.
+ * and all that waits. The listener's own loop only moves bytes. Reads and queues have a second gateway with its own links,
+ * on {@code rest-read-0} and {@code rest-read-worker}.
  */
 @NullMarked
 package io.tidemark.broker.rest;

@@ -111,6 +111,8 @@ final class ModelBrokers implements LinkDialer {
     boolean isReachable = true;
     int produceRequests;
     boolean hasCoordinator = true;
+    /** How many of the partitions the metadata has. */
+    int createdPartitions = PARTITIONS;
     private @Nullable MemoryRecords storedBatch;
     final int[] leaders = IntStream.range(0, PARTITIONS).map(each -> each % BROKERS).toArray();
     private final Shard loop;
@@ -212,9 +214,8 @@ final class ModelBrokers implements LinkDialer {
 
         private boolean mustWait(ApiMessage request, long waitedMs) {
             if (request instanceof FetchRequestData fetch) {
-                FetchPartition wanted = fetch.topics().getFirst().partitions().getFirst();
-                return waitedMs < fetch.maxWaitMs() && leads(wanted.partition())
-                        && wanted.fetchOffset() == logs.get(wanted.partition()).size();
+                return waitedMs < fetch.maxWaitMs() && fetch.topics().getFirst().partitions().stream().allMatch(
+                        each -> leads(each.partition()) && each.fetchOffset() == logs.get(each.partition()).size());
             }
             return request instanceof ShareFetchRequestData watch && watch.maxRecords() == 0
                     && waitedMs < 5_000
@@ -244,8 +245,8 @@ final class ModelBrokers implements LinkDialer {
                             (hasCoordinator ? Errors.NONE : Errors.COORDINATOR_NOT_AVAILABLE).code());
                 case ShareGroupHeartbeatRequestData heartbeat -> heartbeat(heartbeat);
                 case ProduceRequestData produce -> produce(produce);
-                case FetchRequestData fetch -> fetch(fetch.topics().getFirst().partitions().getFirst());
-                case ListOffsetsRequestData list -> offset(list.topics().getFirst().partitions().getFirst());
+                case FetchRequestData fetch -> fetch(fetch.topics().getFirst().partitions());
+                case ListOffsetsRequestData list -> offsets(list.topics().getFirst().partitions());
                 case ShareFetchRequestData take -> take(take);
                 default -> status((NodeStatusRequest) ((NodeStatusBody) request).parts().getFirst());
             };
@@ -287,23 +288,27 @@ final class ModelBrokers implements LinkDialer {
             return result;
         }
 
-        private ApiMessage offset(ListOffsetsPartition wanted) {
-            int partition = wanted.partitionIndex();
+        private ApiMessage offsets(List<ListOffsetsPartition> wanted) {
             return new ListOffsetsResponseData().setTopics(List.of(new ListOffsetsTopicResponse()
-                    .setPartitions(List.of(new ListOffsetsPartitionResponse().setErrorCode(errorOf(partition))
-                            .setOffset(wanted.timestamp() == ListOffsetsRequest.EARLIEST_TIMESTAMP ? 0
-                                    : logs.get(partition).size())))));
+                    .setPartitions(wanted.stream().map(each -> new ListOffsetsPartitionResponse()
+                            .setPartitionIndex(each.partitionIndex()).setErrorCode(errorOf(each.partitionIndex()))
+                            .setOffset(each.timestamp() == ListOffsetsRequest.EARLIEST_TIMESTAMP ? 0
+                                    : logs.get(each.partitionIndex()).size()))
+                            .toList())));
         }
 
-        private ApiMessage fetch(FetchPartition wanted) {
+        private ApiMessage fetch(List<FetchPartition> wanted) {
+            return new FetchResponseData().setResponses(List.of(new FetchableTopicResponse().setTopicId(TOPIC_ID)
+                    .setPartitions(wanted.stream().map(this::fetch).toList())));
+        }
+
+        private FetchResponseData.PartitionData fetch(FetchPartition wanted) {
             int end = logs.get(wanted.partition()).size();
-            return new FetchResponseData().setResponses(List.of(new FetchableTopicResponse()
-                    .setPartitions(List.of(new FetchResponseData.PartitionData()
-                            .setErrorCode(wanted.fetchOffset() > end ? Errors.OFFSET_OUT_OF_RANGE.code()
-                                    : errorOf(wanted.partition()))
-                            .setHighWatermark(end).setLastStableOffset(end)
-                            .setRecords(
-                                    batch(wanted.partition(), (int) Math.min(wanted.fetchOffset(), end)))))));
+            return new FetchResponseData.PartitionData().setPartitionIndex(wanted.partition())
+                    .setErrorCode(wanted.fetchOffset() > end ? Errors.OFFSET_OUT_OF_RANGE.code()
+                            : errorOf(wanted.partition()))
+                    .setHighWatermark(end).setLastStableOffset(end)
+                    .setRecords(batch(wanted.partition(), (int) Math.min(wanted.fetchOffset(), end)));
         }
 
         private ApiMessage take(ShareFetchRequestData request) {
@@ -361,7 +366,7 @@ final class ModelBrokers implements LinkDialer {
     private ApiMessage metadata() {
         MetadataResponseData response = new MetadataResponseData();
         response.topics().add(new MetadataResponseTopic().setName(TOPIC).setTopicId(TOPIC_ID)
-                .setPartitions(IntStream.range(0, PARTITIONS).mapToObj(each -> new MetadataResponsePartition()
+                .setPartitions(IntStream.range(0, createdPartitions).mapToObj(each -> new MetadataResponsePartition()
                         .setPartitionIndex(each).setLeaderId(leaders[each])).toList()));
         return response;
     }

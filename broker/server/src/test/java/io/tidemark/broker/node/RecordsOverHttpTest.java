@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -268,9 +269,49 @@ class RecordsOverHttpTest {
         assertThat(texts(poll.get().ok())).containsExactly("a", "b\nc");
     }
 
+    @Test
+    void theParameterOfAPolyfillReplacesTheOffsetAndTheHeaderReplacesBoth() throws Exception {
+        node.createTopic("polyfill", 1, Map.of());
+        node.write("polyfill", 0, "a", "b", "c");
+        String url = "/topics/polyfill/partitions/0/records?offset=0&lastEventId=1";
+
+        try (BufferedReader byParameter = stream(url, ""); BufferedReader byHeader = stream(url, "2")) {
+            assertThat(event(byParameter)).contains("\"b\"");
+            assertThat(event(byHeader)).contains("\"c\"");
+        }
+    }
+
+    @Test
+    void theStreamOfATopicResumesEachPartitionAndBeginsAnAddedOneAtItsStart() throws Exception {
+        node.createTopic("whole", 8, Map.of());
+        node.write("whole", 3, "old");
+        String url = "/topics/whole/records?offset=latest";
+        String id;
+        try (BufferedReader stream = stream(url, "")) {
+            assertThat(event(stream)).contains("event: position", "\"2\":0,\"3\":1,");
+            node.write("whole", 7, "a", "b");
+            id = event(stream).lines().findFirst().orElseThrow().substring("id: ".length());
+        }
+        node.admin.createPartitions(Map.of("whole", NewPartitions.increaseTo(9))).all().get();
+        try (Producer<String, String> producer = producer(node.clientSettings())) {
+            producer.send(new ProducerRecord<>("whole", 8, null, "added")).get();
+        }
+        node.write("whole", 3, "new");
+
+        try (BufferedReader stream = stream(url, id)) {
+            assertThat(stream.lines().filter(each -> each.startsWith("data: {\"topic\"")).limit(3)
+                    .map(each -> each.replaceFirst(".*\"data\":\"(\\w+)\".*", "$1")))
+                    .containsExactlyInAnyOrder("b", "new", "added");
+        }
+    }
+
     private BufferedReader stream(String lastEventId) throws Exception {
+        return stream("/topics/events/partitions/0/records?offset=latest", lastEventId);
+    }
+
+    private BufferedReader stream(String url, String lastEventId) throws Exception {
         return new BufferedReader(new InputStreamReader(node.http.send(
-                node.request(ROOT, "/topics/events/partitions/0/records?offset=latest")
+                node.request(ROOT, url)
                         .headers("Accept", "text/event-stream", "Last-Event-ID", lastEventId).build(),
                 HttpResponse.BodyHandlers.ofInputStream()).body(), UTF_8));
     }

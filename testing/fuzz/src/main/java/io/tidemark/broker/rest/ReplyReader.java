@@ -27,10 +27,13 @@ final class ReplyReader {
             .build()).enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private final List<Record> stored = new ArrayList<>();
+    /** False for the stream of a topic, whose ids have their own target. */
+    private final boolean hasOffsetsAsIds;
     /** -1 before the first record. */
     private int nextOffset = -1;
 
-    ReplyReader(MemoryRecords batch) {
+    ReplyReader(MemoryRecords batch, boolean hasOffsetsAsIds) {
+        this.hasOffsetsAsIds = hasOffsetsAsIds;
         batch.records().forEach(stored::add);
     }
 
@@ -65,13 +68,14 @@ final class ReplyReader {
 
     private void readEvent(Map<String, String> fields) throws IOException {
         JsonNode data = MAPPER.readTree(fields.get("data"));
-        if (fields.containsKey("event")) {
-            assertThat(fields).containsEntry("event", "position").containsEntry("id",
-                    data.path("next_offset").asText());
-        } else {
+        boolean isPosition = fields.containsKey("event");
+        if (isPosition)
+            assertThat(fields).containsEntry("event", "position");
+        else
             readRecord(data);
-            assertThat(fields).containsEntry("id", Integer.toString(nextOffset));
-        }
+        if (hasOffsetsAsIds)
+            assertThat(fields).containsEntry("id",
+                    isPosition ? data.path("next_offset").asText() : Integer.toString(nextOffset));
     }
 
     private void readRecord(JsonNode shown) throws IOException {

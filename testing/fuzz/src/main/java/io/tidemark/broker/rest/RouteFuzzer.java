@@ -78,6 +78,7 @@ public final class RouteFuzzer implements FuzzTarget {
                         FuzzInput.of(0, 0, 0, 0, 2, 2, 2, (int) 'k', 0, 2, (int) 'v', 0)),
                 get(RECORDS + "&format=schema", "", FuzzInput.of(0, 0, 0, 0, 3, 0, 10, 1, (int) 'v')),
                 get(RECORDS + "&offset=latest&isolation_level=read_uncommitted", "text/event-stream", json),
+                get("/topics/jobs/records?partitions=0-2&lastEventId=", "text/event-stream", json),
                 get("/topics/j%6Fbs/partitions/1/offsets", "", json),
                 get("http://node/topics/jobs/partitions", "application/vnd.kafka.v2+json", json),
                 FuzzInput.of(0, RECORDS + "&max_records=1&max_bytes=9&format=binary", "text/event-stream", "",
@@ -134,7 +135,7 @@ public final class RouteFuzzer implements FuzzTarget {
             return false;
         HttpReply reply = await(scheduler, call.get());
         assertThat(reply.status()).isLessThan(500);
-        ReplyReader reader = new ReplyReader(stored);
+        ReplyReader reader = new ReplyReader(stored, head.path().contains("partitions"));
         if (reply.stream().isEmpty()) {
             reader.readJson(reply.body());
         } else {

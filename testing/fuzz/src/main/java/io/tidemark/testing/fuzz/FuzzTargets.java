@@ -6,6 +6,7 @@ import io.tidemark.broker.fetch.TaggedFieldFuzzer;
 import io.tidemark.broker.http.RequestLineFuzzer;
 import io.tidemark.broker.rest.RouteFuzzer;
 import io.tidemark.broker.rest.queue.QueueBodyFuzzer;
+import io.tidemark.broker.rest.read.EventIdFuzzer;
 import io.tidemark.broker.rest.write.SenderFuzzer;
 import io.tidemark.broker.rest.write.WriteBodyFuzzer;
 import io.tidemark.broker.scheduler.ScheduleFuzzer;
@@ -40,6 +41,7 @@ public final class FuzzTargets {
             Map.entry("batches", BatchFuzzer::new),
             Map.entry("config", ConfigFuzzer::new),
             Map.entry("filters", FilterFuzzer::new),
+            Map.entry("http-event-ids", EventIdFuzzer::new),
             Map.entry("http-queues", QueueBodyFuzzer::new),
             Map.entry("http-reads", RouteFuzzer::new),
             Map.entry("http-senders", SenderFuzzer::new),

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntConsumer;
 
 /** The metrics of records over HTTP. Safe on any thread. */
 public final class RestMetrics implements MetricSource {
@@ -37,8 +38,10 @@ public final class RestMetrics implements MetricSource {
         retries.incrementAndGet();
     }
 
-    public void setLinks(int open) {
-        links.set(open);
+    /** Returns what a pool calls with the number of its open links. */
+    public IntConsumer linksOfPool() {
+        AtomicInteger reported = new AtomicInteger();
+        return open -> links.addAndGet(open - reported.getAndSet(open));
     }
 
     @Override

@@ -69,7 +69,7 @@ public final class UserLinks {
         this.clock = clock;
         maxFetchedBytes = heapBytes / FETCHED_HEAP_SHARE;
         pool = new LinkPool(loop, dialer, HttpLimits.forHeap(heapBytes).maxConnections(), LinkPool.UNLIMITED,
-                metrics::setLinks);
+                metrics.linksOfPool());
     }
 
     /** Opens a link that only the caller uses, and must end. */

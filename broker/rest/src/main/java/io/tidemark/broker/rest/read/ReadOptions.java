@@ -20,6 +20,11 @@ public record ReadOptions(int maxRecords, int maxBytes, int timeoutMs, ShownForm
         return call.parameter(name).map(text -> ShownFormat.parse(name, text)).orElse(ShownFormat.STRING);
     }
 
+    /** Returns these options for a page that is no larger than some limits. */
+    ReadOptions within(int records, int bytes, int waitMs) {
+        return new ReadOptions(Math.min(maxRecords, records), Math.min(maxBytes, bytes), waitMs, keys, values);
+    }
+
     public RecordRenderer renderer(String topic) {
         return new RecordRenderer(topic, keys, values);
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.replication.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -31,10 +33,11 @@ class RecordPageTest {
                 .setAbortedTransactions(List.of(new AbortedTransaction().setProducerId(PRODUCER)));
         ReadOptions options = new ReadOptions(10, 1_000, 0, ShownFormat.STRING, ShownFormat.STRING);
 
-        RecordPage page = RecordPage.of(0, data, 0, 6, options, options.renderer("orders"));
+        RecordPage page = RecordPage.of(new FetchedPartitions(new TreeMap<>(Map.of(0, 0L)), Map.of(0, data), null),
+                _ -> 6, options, options.renderer("orders"));
 
         assertThat(page.records()).extracting(FetchedRecord::offset).containsExactly(4L);
-        assertThat(page.nextOffset()).isEqualTo(6);
+        assertThat(page.progress()).containsEntry(0, new RecordPage.PartitionProgress(6, 6));
     }
 
     private static ByteBuffer record(long offset) {

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
@@ -112,6 +113,9 @@ final class HttpServer implements MetricSource {
     void serve(HttpConnection.Service service) throws IOException {
         ServerBootstrap bootstrap = new ServerBootstrap().group(loops.eventLoops())
                 .channel(ClientListener.serverChannel()).option(ChannelOption.SO_REUSEADDR, true)
+                // Netty would accept 16 in a turn, so a writer behind a burst of readers would wait while they are served.
+                .option(ChannelOption.RECVBUF_ALLOCATOR,
+                        new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(limits.maxConnections()))
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 // The shards' arenas have locks, which they should share with no other thread.
                 .childOption(ChannelOption.ALLOCATOR, new AdaptiveByteBufAllocator())

@@ -182,7 +182,7 @@ public final class HttpListener {
                     .thenCompose(
                             caller -> records.handle(new RecordCall(caller, head, body, interrupted), application))
                     .exceptionallyCompose(failure -> failure.getCause() instanceof HttpRefusal refusal
-                            ? completedFuture(records.refusal(refusal.status(), String.valueOf(refusal.getMessage())))
+                            ? completedFuture(records.refusal(head, refusal.status(), String.valueOf(refusal.getMessage())))
                             : CompletableFuture.failedFuture(failure)));
         }
 

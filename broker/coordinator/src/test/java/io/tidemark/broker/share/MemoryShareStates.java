@@ -91,7 +91,8 @@ public final class MemoryShareStates implements ShareStateStore {
                     new Stored(
                             new ShareState(update.stateEpoch(),
                                     update.startOffsetAfter(before.state().startOffset()),
-                                    new ArrayList<>(batches.values()), update.leaderEpoch(), Math.max(before.state().redriveStep(), update.redriveStep())),
+                                    new ArrayList<>(batches.values()), update.leaderEpoch(),
+                                    Math.max(before.state().redriveStep(), update.redriveStep())),
                             update.leaderEpoch(),
                             update.deliveryCompleteCount()));
             return Errors.NONE;

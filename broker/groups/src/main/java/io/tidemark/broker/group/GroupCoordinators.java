@@ -120,15 +120,16 @@ public final class GroupCoordinators {
      * @param done called on any thread, with the last error of a coordinator or NONE
      */
     public void list(boolean withRedrives, Predicate<ListedGroup> isWanted, QueryCallback<ListedGroup> done) {
-        runtime.queryAll(withRedrives ? GroupStateMachine::list : GroupStateMachine::listWithoutRedrives, (lists, error) -> {
-            try {
-                io.execute(() -> done.accept(
-                        lists.stream().flatMap(each -> each.get().stream()).filter(isWanted).toList(),
-                        error));
-            } catch (RejectedExecutionException full) {
-                done.accept(List.of(), Errors.COORDINATOR_NOT_AVAILABLE);
-            }
-        });
+        runtime.queryAll(withRedrives ? GroupStateMachine::list : GroupStateMachine::listWithoutRedrives,
+                (lists, error) -> {
+                    try {
+                        io.execute(() -> done.accept(
+                                lists.stream().flatMap(each -> each.get().stream()).filter(isWanted).toList(),
+                                error));
+                    } catch (RejectedExecutionException full) {
+                        done.accept(List.of(), Errors.COORDINATOR_NOT_AVAILABLE);
+                    }
+                });
     }
 
     /** Reads the groups of all coordinators of this broker; see {@link CoordinatorRuntime#committedStates}. */

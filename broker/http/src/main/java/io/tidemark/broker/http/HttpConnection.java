@@ -245,7 +245,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private StreamedRequest stream(AdmittedRequest.OfParts request) {
         keepsAlive = false;
         interrupted = new CompletableFuture<>();
-        StreamedRequest streamed = new StreamedRequest(request.parts(), new PartExchange(request.each()), channel,
+        StreamedRequest streamed = new StreamedRequest(request.parts(), new PartExchange(request.each()),
+                channel,
                 body);
         state = new State.Streaming(streamed);
         restartTimer(server.limits().timeoutMs());
@@ -322,7 +323,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private CompletableFuture<HttpReply> call(AdmittedRequest.OfRecords request, byte[] bytes) {
-        return CompletableFuture.completedFuture(bytes).thenCompose(_ -> request.serve().apply(bytes, interrupted));
+        return CompletableFuture.completedFuture(bytes)
+                .thenCompose(_ -> request.serve().apply(bytes, interrupted));
     }
 
     private HttpReply internalError(Throwable failure) {

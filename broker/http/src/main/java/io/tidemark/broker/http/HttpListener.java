@@ -164,12 +164,14 @@ public final class HttpListener {
             else if (head.method().equals("OPTIONS"))
                 // A browser sends no credentials with it.
                 return completedFuture(AdmittedRequest.answered(preflight(head)));
-            Optional<BodyParts> parts = head.headers().containsKey("transfer-encoding") ? records.partsOf(head)
+            Optional<BodyParts> parts = head.headers().containsKey("transfer-encoding")
+                    ? records.partsOf(head)
                     : Optional.empty();
             // A stream may outlast its password or its token, so each part logs in again.
             if (parts.isPresent())
                 return login.byRequest().thenApply(
-                        _ -> new AdmittedRequest.OfParts(parts.get(), afterLogin(head, _ -> login.byRequest())));
+                        _ -> new AdmittedRequest.OfParts(parts.get(),
+                                afterLogin(head, _ -> login.byRequest())));
             return login.byRequest().thenApply(caller -> new AdmittedRequest.OfRecords(
                     (body, interrupted) -> records.handle(new RecordCall(caller, head, body, interrupted),
                             application)));
@@ -180,9 +182,11 @@ public final class HttpListener {
                 Function<byte[], CompletableFuture<HttpCaller>> login) {
             return new AdmittedRequest.OfRecords((body, interrupted) -> login.apply(body)
                     .thenCompose(
-                            caller -> records.handle(new RecordCall(caller, head, body, interrupted), application))
+                            caller -> records.handle(new RecordCall(caller, head, body, interrupted),
+                                    application))
                     .exceptionallyCompose(failure -> failure.getCause() instanceof HttpRefusal refusal
-                            ? completedFuture(records.refusal(head, refusal.status(), String.valueOf(refusal.getMessage())))
+                            ? completedFuture(records.refusal(head, refusal.status(),
+                                    String.valueOf(refusal.getMessage())))
                             : CompletableFuture.failedFuture(failure)));
         }
 

@@ -90,15 +90,17 @@ final class HttpSecurity {
         if (channel.pipeline().get(SslHandler.class) == null && requiresCertificate())
             return forbid(client, NO_CERTIFICATE);
         try {
-            return CompletableFuture.supplyAsync(() -> signature.matches(body), pool).thenComposeAsync(isRight -> {
-                if (isRight)
-                    return CompletableFuture
-                            .completedFuture(HttpUser.withoutAccount(channel, client, signature.user()));
-                node.logRefusal("wrong signature", client,
-                        "the signature of its request as " + signature.user() + " matches no secret");
-                return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.UNAUTHORIZED,
-                        "The signature does not match the body; check the secret."));
-            }, channel.eventLoop());
+            return CompletableFuture.supplyAsync(() -> signature.matches(body), pool)
+                    .thenComposeAsync(isRight -> {
+                        if (isRight)
+                            return CompletableFuture
+                                    .completedFuture(
+                                            HttpUser.withoutAccount(channel, client, signature.user()));
+                        node.logRefusal("wrong signature", client,
+                                "the signature of its request as " + signature.user() + " matches no secret");
+                        return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.UNAUTHORIZED,
+                                "The signature does not match the body; check the secret."));
+                    }, channel.eventLoop());
         } catch (RejectedExecutionException _) {
             return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.TOO_MANY_REQUESTS,
                     "Too many logins are in progress; try again."));

@@ -210,7 +210,8 @@ final class HttpServer implements MetricSource {
         page.gauge("tidemark_http_buffered_bytes", "The heap that bodies of HTTP requests and replies take.")
                 .add(bodies.usedBytes());
         page.counter("tidemark_http_evicted_bodies_total",
-                "Unfinished bodies of signed webhooks that were refused to make room.").add(unproven.evictions());
+                "Unfinished bodies of signed webhooks that were refused to make room.")
+                .add(unproven.evictions());
         MetricFamily replies = page.counter("tidemark_http_responses_total",
                 "HTTP responses, by their status.",
                 "status");

@@ -111,7 +111,8 @@ final class StreamedRequest {
     }
 
     private static ByteBuf shrunk(ByteBuf buffer) {
-        return buffer.capacity() > 4L * buffer.readableBytes() ? Unpooled.buffer(0).writeBytes(buffer) : buffer;
+        return buffer.capacity() > 4L * buffer.readableBytes() ? Unpooled.buffer(0).writeBytes(buffer)
+                : buffer;
     }
 
     private boolean countMemory(int partBytes) {

@@ -96,7 +96,8 @@ class HttpSecurityTest {
         TestHttpNode node = start("SASL_PLAINTEXT", PASSWORDS);
         node.setUser(ScramMechanism.SCRAM_SHA_256, "ann", "first");
         RawHttpClient client = node.connect().send(
-                "POST /records/parts HTTP/1.1\n" + basic("ann:first") + "\nTransfer-Encoding: chunked\n\n2\na;\n");
+                "POST /records/parts HTTP/1.1\n" + basic("ann:first")
+                        + "\nTransfer-Encoding: chunked\n\n2\na;\n");
         assertThat(client.readHead()).contains(" 200 ");
 
         node.setUser(ScramMechanism.SCRAM_SHA_256, "ann", "next");

@@ -48,7 +48,8 @@ final class RawHttpClient implements AutoCloseable {
 
     /** Returns all that follows, until the server ends its output. */
     String readRest() throws IOException {
-        return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
+        return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).replace("\r\n",
+                "\n");
     }
 
     boolean isClosedByServer() throws IOException {

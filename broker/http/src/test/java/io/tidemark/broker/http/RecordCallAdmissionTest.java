@@ -93,8 +93,9 @@ class RecordCallAdmissionTest {
 
     private RawHttpClient read(int replyBytes, AtomicInteger discarded) throws Exception {
         RawHttpClient client = node.connect().send("GET /records/read/later HTTP/1.1\n\n");
-        node.records.calls.take().reply().complete(new HttpReply(200, Map.of(), ByteBuffer.allocate(replyBytes))
-                .whenDiscarded(discarded::incrementAndGet));
+        node.records.calls.take().reply()
+                .complete(new HttpReply(200, Map.of(), ByteBuffer.allocate(replyBytes))
+                        .whenDiscarded(discarded::incrementAndGet));
         return client;
     }
 
@@ -111,10 +112,13 @@ class RecordCallAdmissionTest {
 
     @Test
     void onlyAGenuineBodyIsServedAndAsTheUserOfItsSignature() throws Exception {
-        assertThat(node.connect().send("POST /records/signed/later HTTP/1.1\nContent-Length: 1\n\ny").read().status())
+        assertThat(node.connect().send("POST /records/signed/later HTTP/1.1\nContent-Length: 1\n\ny").read()
+                .status())
                 .isEqualTo(401);
-        assertThat(node.connect().send("POST /records/signed/later HTTP/1.1\nContent-Length: 1048577\n\n").read()
-                .status()).isEqualTo(413);
+        assertThat(
+                node.connect().send("POST /records/signed/later HTTP/1.1\nContent-Length: 1048577\n\n").read()
+                        .status())
+                .isEqualTo(413);
         assertThat(node.records.calls).isEmpty();
 
         node.connect().send(post("/records/signed/later", 1));

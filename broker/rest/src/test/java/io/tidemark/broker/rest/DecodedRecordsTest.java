@@ -51,7 +51,8 @@ class DecodedRecordsTest {
 
     private String write(String value) {
         var registry = new SimulatedGateway.ModelRegistry(List.of(
-                version("jobs-value", 1, "{\"type\":\"bytes\",\"logicalType\":\"decimal\",\"precision\":9}", false),
+                version("jobs-value", 1, "{\"type\":\"bytes\",\"logicalType\":\"decimal\",\"precision\":9}",
+                        false),
                 version("quotes-value", 2, "\"int\"", false), version("jobs-value", 3, "\"long\"", true)));
         var answer = new SimulatedGateway(loop, loop, scheduler.clock(), brokers, random, registry)
                 .call("/v3/clusters/cluster/topics/jobs/records", "{\"value\":" + value + "}");

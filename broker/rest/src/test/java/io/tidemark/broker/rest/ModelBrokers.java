@@ -214,8 +214,10 @@ final class ModelBrokers implements LinkDialer {
 
         private boolean mustWait(ApiMessage request, long waitedMs) {
             if (request instanceof FetchRequestData fetch) {
-                return waitedMs < fetch.maxWaitMs() && fetch.topics().getFirst().partitions().stream().allMatch(
-                        each -> leads(each.partition()) && each.fetchOffset() == logs.get(each.partition()).size());
+                return waitedMs < fetch.maxWaitMs()
+                        && fetch.topics().getFirst().partitions().stream().allMatch(
+                                each -> leads(each.partition())
+                                        && each.fetchOffset() == logs.get(each.partition()).size());
             }
             return request instanceof ShareFetchRequestData watch && watch.maxRecords() == 0
                     && waitedMs < 5_000
@@ -291,15 +293,17 @@ final class ModelBrokers implements LinkDialer {
         private ApiMessage offsets(List<ListOffsetsPartition> wanted) {
             return new ListOffsetsResponseData().setTopics(List.of(new ListOffsetsTopicResponse()
                     .setPartitions(wanted.stream().map(each -> new ListOffsetsPartitionResponse()
-                            .setPartitionIndex(each.partitionIndex()).setErrorCode(errorOf(each.partitionIndex()))
+                            .setPartitionIndex(each.partitionIndex())
+                            .setErrorCode(errorOf(each.partitionIndex()))
                             .setOffset(each.timestamp() == ListOffsetsRequest.EARLIEST_TIMESTAMP ? 0
                                     : logs.get(each.partitionIndex()).size()))
                             .toList())));
         }
 
         private ApiMessage fetch(List<FetchPartition> wanted) {
-            return new FetchResponseData().setResponses(List.of(new FetchableTopicResponse().setTopicId(TOPIC_ID)
-                    .setPartitions(wanted.stream().map(this::fetch).toList())));
+            return new FetchResponseData()
+                    .setResponses(List.of(new FetchableTopicResponse().setTopicId(TOPIC_ID)
+                            .setPartitions(wanted.stream().map(this::fetch).toList())));
         }
 
         private FetchResponseData.PartitionData fetch(FetchPartition wanted) {
@@ -366,8 +370,9 @@ final class ModelBrokers implements LinkDialer {
     private ApiMessage metadata() {
         MetadataResponseData response = new MetadataResponseData();
         response.topics().add(new MetadataResponseTopic().setName(TOPIC).setTopicId(TOPIC_ID)
-                .setPartitions(IntStream.range(0, createdPartitions).mapToObj(each -> new MetadataResponsePartition()
-                        .setPartitionIndex(each).setLeaderId(leaders[each])).toList()));
+                .setPartitions(
+                        IntStream.range(0, createdPartitions).mapToObj(each -> new MetadataResponsePartition()
+                                .setPartitionIndex(each).setLeaderId(leaders[each])).toList()));
         return response;
     }
 

@@ -138,7 +138,8 @@ final class SimulatedGateway {
                 registry.schemas);
         routes = RestApplication.routes(new DescribeRoutes(gateway, "cluster"),
                 new WriteRoutes(gateway, schemas, "cluster", HEAP_BYTES), new ReadRoutes(gateway, schemas),
-                new QueueRoutes(gateway, schemas, new MetadataCache(NodeConfigs.of(), null), random), SignedWebhooks.NONE);
+                new QueueRoutes(gateway, schemas, new MetadataCache(NodeConfigs.of(), null), random),
+                SignedWebhooks.NONE);
     }
 
     CompletableFuture<JsonAnswer> call(String target, String body) {

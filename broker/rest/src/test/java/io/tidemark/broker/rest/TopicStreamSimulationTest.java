@@ -48,7 +48,8 @@ class TopicStreamSimulationTest {
             random = new SeededRandomness(seed);
             brokers = new ModelBrokers(loop, scheduler.clock(), random);
             Executor workers = process.pool("rest-worker", 2, 1_000, 3);
-            nodes = Stream.generate(() -> new SimulatedGateway(loop, workers, scheduler.clock(), brokers, random))
+            nodes = Stream
+                    .generate(() -> new SimulatedGateway(loop, workers, scheduler.clock(), brokers, random))
                     .limit(2).toList();
         }
 
@@ -70,7 +71,8 @@ class TopicStreamSimulationTest {
 
         void assertHasAll(ModelEventSource client, int partition) {
             assertThat(client.values.stream().filter(each -> each.startsWith(partition + "@")))
-                    .containsExactlyElementsOf(brokers.logs.get(partition).stream().map(each -> each.value).toList());
+                    .containsExactlyElementsOf(
+                            brokers.logs.get(partition).stream().map(each -> each.value).toList());
         }
     }
 
@@ -107,7 +109,8 @@ class TopicStreamSimulationTest {
                 world.loop.schedule(500, this::connect);
             else
                 reply.stream().get().next()
-                        .thenAccept(next -> next.ifPresentOrElse(each -> onPiece(reply, each), this::connect));
+                        .thenAccept(
+                                next -> next.ifPresentOrElse(each -> onPiece(reply, each), this::connect));
         }
 
         private boolean receives(String event) {
@@ -128,11 +131,13 @@ class TopicStreamSimulationTest {
             world.brokers.createdPartitions = 2;
             ModelEventSource fromEnd = world.follow("offset=latest");
             world.runForMs(3_000);
-            List<ModelEventSource> clients = List.of(fromEnd, world.follow(""), world.follow("max_records=2"));
+            List<ModelEventSource> clients = List.of(fromEnd, world.follow(""),
+                    world.follow("max_records=2"));
             world.losesConnections = true;
             for (int i = 1; i < 60; i++) {
                 world.brokers.createdPartitions = 2 + i / 20;
-                world.write(world.random.nextInt(world.brokers.createdPartitions), 1 + world.random.nextInt(5));
+                world.write(world.random.nextInt(world.brokers.createdPartitions),
+                        1 + world.random.nextInt(5));
                 world.runForMs(world.random.nextInt(600));
                 if (world.random.oneIn(2))
                     world.loop.run(world.brokers::injectFault);
@@ -189,7 +194,8 @@ class TopicStreamSimulationTest {
         world.runForMs(60_000);
 
         // Each node has up to four links to a broker for fetches that do not wait.
-        assertThat(world.brokers.links).hasSizeLessThanOrEqualTo(world.nodes.size() * ModelBrokers.BROKERS * 5);
+        assertThat(world.brokers.links)
+                .hasSizeLessThanOrEqualTo(world.nodes.size() * ModelBrokers.BROKERS * 5);
     }
 
     @Test

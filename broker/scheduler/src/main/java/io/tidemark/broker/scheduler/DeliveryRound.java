@@ -164,9 +164,11 @@ final class DeliveryRound {
 
     private void deliver(DeliveryPlan plan) {
         isDelivering = true;
-        producer.writeTogether(() -> FanOut.<Map.Entry<TopicIdPartition, List<PlannedRecord>>, TargetWrite>run(
-                plan.batches().entrySet(), (batch, done) -> deliver(batch.getKey(), batch.getValue(), done),
-                writes -> end(plan, writes)));
+        producer.writeTogether(
+                () -> FanOut.<Map.Entry<TopicIdPartition, List<PlannedRecord>>, TargetWrite>run(
+                        plan.batches().entrySet(),
+                        (batch, done) -> deliver(batch.getKey(), batch.getValue(), done),
+                        writes -> end(plan, writes)));
     }
 
     private void end(DeliveryPlan plan, List<TargetWrite> writes) {

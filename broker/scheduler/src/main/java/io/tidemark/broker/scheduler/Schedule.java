@@ -214,7 +214,8 @@ record Schedule(ScheduleRecord record, long dueMs, String topic, int partition, 
         return record.headers().stream().map(each -> switch (each.key()) {
             case EPOCH, DELAY_MS -> new RecordHeader(EPOCH,
                     Utils.utf8(BigDecimal.valueOf(dueMs, 3).stripTrailingZeros().toPlainString()));
-            case TARGET_PARTITION -> new RecordHeader(TARGET_PARTITION, Utils.utf8(Integer.toString(partition)));
+            case TARGET_PARTITION ->
+                new RecordHeader(TARGET_PARTITION, Utils.utf8(Integer.toString(partition)));
             default -> each;
         }).toList();
     }

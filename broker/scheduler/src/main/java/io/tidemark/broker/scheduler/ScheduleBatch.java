@@ -88,7 +88,8 @@ record ScheduleBatch(TopicIdPartition partition, ByteBuffer bytes) {
             List<Header> headers = record.isTombstone() ? record.headers()
                     : Schedule.of(record, delayStart.applyAsLong(record.timestampMs())).storedHeaders();
             builder.append(record.with(
-                    note == null || record.isTombstone() ? headers : ScheduleNote.WRITER.setIn(headers, note)));
+                    note == null || record.isTombstone() ? headers
+                            : ScheduleNote.WRITER.setIn(headers, note)));
         });
         return builder.build();
     }

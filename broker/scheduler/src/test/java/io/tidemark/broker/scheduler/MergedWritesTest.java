@@ -43,8 +43,10 @@ class MergedWritesTest {
         List.copyOf(request.topicData()).reversed().forEach(topic -> response.responses()
                 .add(new TopicProduceResponse().setTopicId(topic.topicId())
                         .setPartitionResponses(topic.partitionData().reversed().stream()
-                                .map(each -> new PartitionProduceResponse().setIndex(each.index()).setBaseOffset(
-                                        10 * topic.topicId().getLeastSignificantBits() + each.index()))
+                                .map(each -> new PartitionProduceResponse().setIndex(each.index())
+                                        .setBaseOffset(
+                                                10 * topic.topicId().getLeastSignificantBits()
+                                                        + each.index()))
                                 .toList())));
         return response;
     }
@@ -65,7 +67,8 @@ class MergedWritesTest {
         sent.getLast().callback().accept(null);
 
         assertThat(offsets)
-                .isEqualTo(Map.of("1-0", 10L, "1-2", 12L, "2-0", 20L, "1-1", NO_RESPONSE, "3-0", NO_RESPONSE));
+                .isEqualTo(
+                        Map.of("1-0", 10L, "1-2", 12L, "2-0", 20L, "1-1", NO_RESPONSE, "3-0", NO_RESPONSE));
     }
 
     @Test

@@ -136,7 +136,8 @@ class ScheduleIndexTest {
 
             int firstTopic = 100 * round;
             assertThat(taken).map(each -> (int) each.offset).isEqualTo(IntStream.range(0, 12_000)
-                    .filter(key -> key % 1_000 >= firstTopic && key % 1_000 < firstTopic + 100).boxed().toList());
+                    .filter(key -> key % 1_000 >= firstTopic && key % 1_000 < firstTopic + 100).boxed()
+                    .toList());
             taken.forEach(index::remove);
         }
         assertThat(index.hasTaken()).isFalse();

@@ -34,7 +34,8 @@ class ScheduleTest {
         "scheduler-delay-ms=0, 1700000000000", "scheduler-delay-ms=600000, 1700000600000",
         "scheduler-delay-ms=600000.0, 1700000600000", "scheduler-delay-ms=6e+05, 1700000600000",
         "scheduler-delay-ms=-3, 1700000000000", "scheduler-delay-ms=1.1368683772161603e-13, 1700000000001",
-        "scheduler-delay-ms=+.5, 1700000000001", "scheduler-epoch=1.9E9, 1900000000000", "scheduler-epoch=-3, 0",
+        "scheduler-delay-ms=+.5, 1700000000001", "scheduler-epoch=1.9E9, 1900000000000",
+        "scheduler-epoch=-3, 0",
         "scheduler-epoch=1800000000.2500000001, 1800000000251",
         "scheduler-delay-ms=99999999999999, 99999999999999"})
     void timeIsNeverRoundedDown(String header, long dueMs) throws Exception {
@@ -78,19 +79,24 @@ class ScheduleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"-1, false, 1700000060", "1600000000000, false, 1700000060", "1700000005000, false, 1700000065",
+    @CsvSource({"-1, false, 1700000060", "1600000000000, false, 1700000060",
+        "1700000005000, false, 1700000065",
         "1700000005000, true, 1700000060"})
-    void delayCountsFromTheArrivalOrFromALaterTimestamp(long timestampMs, boolean logAppendTime, String epoch) {
+    void delayCountsFromTheArrivalOrFromALaterTimestamp(long timestampMs, boolean logAppendTime,
+            String epoch) {
         MemoryRecords sent = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(timestampMs,
                 Utils.utf8("id"), new byte[1], Schedules.headers("scheduler-delay-ms=60000" + TO_ORDERS)));
 
-        Valid stored = (Valid) new ScheduleBatch(new TopicIdPartition(Uuid.ONE_UUID, 0, "timers"), sent.buffer())
+        Valid stored = (Valid) new ScheduleBatch(new TopicIdPartition(Uuid.ONE_UUID, 0, "timers"),
+                sent.buffer())
                 .toStored(null, Schedules.NOW_MS, new LogConfig.Acceptance(1_000, logAppendTime, 0, 0));
 
-        assertThat(MemoryRecords.readableRecords(stored.batch()).records()).singleElement().satisfies(each -> {
-            assertThat(each.timestamp()).isEqualTo(timestampMs);
-            assertThat(each.headers()).isEqualTo(Schedules.headers("scheduler-epoch=" + epoch + TO_ORDERS));
-        });
+        assertThat(MemoryRecords.readableRecords(stored.batch()).records()).singleElement()
+                .satisfies(each -> {
+                    assertThat(each.timestamp()).isEqualTo(timestampMs);
+                    assertThat(each.headers())
+                            .isEqualTo(Schedules.headers("scheduler-epoch=" + epoch + TO_ORDERS));
+                });
     }
 
     @Test

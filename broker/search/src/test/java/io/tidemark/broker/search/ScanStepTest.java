@@ -177,7 +177,8 @@ class ScanStepTest {
     void aKeyInJsonIsFoundInEverySpelling() {
         append(CompressionType.NONE, new SimpleRecord(bytes("{\"shop\":\"zü/7\"}"), null),
                 new SimpleRecord(bytes("{\"shop\": \"z\\u00fc\\/7\"}"), null),
-                new SimpleRecord(bytes("{\"shop\":\"zü /7\"}"), null), new SimpleRecord(bytes("{\"shop\""), null));
+                new SimpleRecord(bytes("{\"shop\":\"zü /7\"}"), null),
+                new SimpleRecord(bytes("{\"shop\""), null));
 
         assertThat(byKey("{ \"shop\" : \"zü\\/7\" }")).containsExactly(0L, 1L);
         assertThat(matches(ScanFilter.newBuilder().setKey(ByteString.copyFromUtf8("{\"shop\":\"zü/7\"}"))

@@ -219,7 +219,8 @@ class ConsoleDelegationTest {
             for (int i = 0; i < 3; i++)
                 producer.send(new ProducerRecord<>("dlq.jobs", new byte[MAX_RESPONSE_BYTES / 2])).get();
 
-            assertThat(BoundedRedrive.run(cluster, "jobs", 1, false, false, SystemClock.INSTANCE).isCut()).isFalse();
+            assertThat(BoundedRedrive.run(cluster, "jobs", 1, false, false, SystemClock.INSTANCE).isCut())
+                    .isFalse();
         }
     }
 

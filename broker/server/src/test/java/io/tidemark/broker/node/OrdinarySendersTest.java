@@ -121,7 +121,8 @@ class OrdinarySendersTest {
     @Test
     void aSignatureReplacesTheLoginForOneTopicAndOneUser() throws Exception {
         node.createTopic("pushes", 1, Map.of());
-        node.admin.createAcls(List.of(RecordsNode.acl("ann", AclOperation.WRITE, ResourceType.TOPIC, "pushes")))
+        node.admin
+                .createAcls(List.of(RecordsNode.acl("ann", AclOperation.WRITE, ResourceType.TOPIC, "pushes")))
                 .all().get();
         byte[] body = "{\"repo\": {\"id\": 7}}".getBytes(UTF_8);
 
@@ -138,7 +139,8 @@ class OrdinarySendersTest {
         assertThat(stored("pushes")).singleElement().satisfies(record -> {
             assertThat(record.at("/key/data").asText()).isEqualTo("7");
             assertThat(record.at("/value/data").asText()).isEqualTo(new String(body, UTF_8));
-            assertThat(record.path("headers").findValuesAsText("name")).containsExactly("unsigned.x-github-event");
+            assertThat(record.path("headers").findValuesAsText("name"))
+                    .containsExactly("unsigned.x-github-event");
         });
         assertThat(node.get("ann", "/topics/pushes").ok().has("configs")).as("without the right").isFalse();
     }
@@ -147,16 +149,19 @@ class OrdinarySendersTest {
     void noClientSeesTheSecretsOrDefinesAWebhook() throws Exception {
         ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
 
-        assertThat(node.admin.describeConfigs(List.of(broker)).all().get().get(broker).get("http.webhook.secrets"))
+        assertThat(node.admin.describeConfigs(List.of(broker)).all().get().get(broker)
+                .get("http.webhook.secrets"))
                 .matches(each -> each.isSensitive() && each.value() == null);
         assertThatThrownBy(() -> node.admin.incrementalAlterConfigs(Map.of(broker,
-                List.of(new AlterConfigOp(new ConfigEntry("http.webhooks", ""), AlterConfigOp.OpType.SET)))).all()
+                List.of(new AlterConfigOp(new ConfigEntry("http.webhooks", ""), AlterConfigOp.OpType.SET))))
+                .all()
                 .get()).hasMessageContaining("http.webhooks");
     }
 
     @Test
     void aWrongWebhookStopsTheStart(@TempDir Path root) {
-        assertThatThrownBy(() -> new RecordsNode(root, "http.webhooks=name=a signature=github topic=t user=u"))
+        assertThatThrownBy(
+                () -> new RecordsNode(root, "http.webhooks=name=a signature=github topic=t user=u"))
                 .hasMessageContaining("one or two secrets");
     }
 
@@ -173,7 +178,8 @@ class OrdinarySendersTest {
         post(request, packed).ok();
 
         assertThat(stored("packed").findValuesAsText("data")).containsExactly("{\"a\": 1}");
-        assertThat(node.get(ROOT, "/topics/packed").ok().at("/configs/cleanup.policy").asText()).isEqualTo("delete");
+        assertThat(node.get(ROOT, "/topics/packed").ok().at("/configs/cleanup.policy").asText())
+                .isEqualTo("delete");
     }
 
     @Test
@@ -182,7 +188,9 @@ class OrdinarySendersTest {
         int lines = 2_048_000 / 20;
         String line = "{\"value\":{\"@timestamp\":\"2027-01-05T12:00:00.000000000Z\",\"log\":\"x\"}}";
 
-        assertThat(node.post(ROOT, "/topics/logs", V2_JSON, "{\"records\":[" + (line + ",").repeat(lines - 1) + line + "]}")
+        assertThat(node
+                .post(ROOT, "/topics/logs", V2_JSON,
+                        "{\"records\":[" + (line + ",").repeat(lines - 1) + line + "]}")
                 .ok().at("/offsets/" + (lines - 1) + "/offset").asInt()).isEqualTo(lines - 1);
     }
 

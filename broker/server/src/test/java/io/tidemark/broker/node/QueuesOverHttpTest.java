@@ -148,7 +148,8 @@ class QueuesOverHttpTest {
             node.admin.deleteRecords(Map.of(new TopicPartition("kept", 0), RecordsToDelete.beforeOffset(1)))
                     .all()
                     .get();
-            BoundedRedrive refused = BoundedRedrive.run(cluster, "kept", 10, true, false, SystemClock.INSTANCE);
+            BoundedRedrive refused = BoundedRedrive.run(cluster, "kept", 10, true, false,
+                    SystemClock.INSTANCE);
             assertThat(refused.records()).isZero();
             assertThat(refused.needingAppend()).isOne();
             assertThat(BoundedRedrive.run(cluster, "kept", 10, false, true, SystemClock.INSTANCE).report())
@@ -185,8 +186,10 @@ class QueuesOverHttpTest {
 
             assertThat(consumed).containsExactly("poison");
             TopicPartition source = new TopicPartition("one", 0);
-            assertThat(node.admin.listOffsets(Map.of(source, OffsetSpec.latest())).partitionResult(source).get()
-                    .offset()).isEqualTo(3);
+            assertThat(
+                    node.admin.listOffsets(Map.of(source, OffsetSpec.latest())).partitionResult(source).get()
+                            .offset())
+                    .isEqualTo(3);
             assertThat(groups()).contains("one").doesNotContain("one-redrive");
             assertThatThrownBy(() -> node.admin.deleteConsumerGroups(List.of("one-redrive")).all().get())
                     .hasCauseInstanceOf(PolicyViolationException.class);
@@ -244,7 +247,8 @@ class QueuesOverHttpTest {
                     .hasMessageContaining("group.share.max.release.backoff.ms");
         node.admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""),
                 List.of(new AlterConfigOp(new ConfigEntry("group.share.max.release.backoff.ms", "90000"),
-                        AlterConfigOp.OpType.SET)))).all().get();
+                        AlterConfigOp.OpType.SET))))
+                .all().get();
         configure("noted", "share.release.backoff.ms", "90000");
     }
 

@@ -85,7 +85,8 @@ public final class RedriveCommand extends ConnectingCommand {
             report = new RedriveReport(json ? new JsonLines(out()) : null, !isSending(), progress::update,
                     clock);
             RedriveRun run = new RedriveRun(clusterClient,
-                    new Wanted(group, new LetterFilter(topics, reason, key), max, mayAppend), from, to, isSending(),
+                    new Wanted(group, new LetterFilter(topics, reason, key), max, mayAppend), from, to,
+                    isSending(),
                     clock);
             try (GracefulShutdown _ = new GracefulShutdown(run::stop, STOP_TIMEOUT)) {
                 run.run(lettersTopics(clusterClient), report);
@@ -95,8 +96,9 @@ public final class RedriveCommand extends ConnectingCommand {
             report.print(out());
         out().flush();
         if (report.needingAppend() > 0)
-            err().println(ConsoleText.count(report.needingAppend(), "record") + " cannot go to this group alone."
-                    + " With --append, they go to every group and consumer of their topics.");
+            err().println(
+                    ConsoleText.count(report.needingAppend(), "record") + " cannot go to this group alone."
+                            + " With --append, they go to every group and consumer of their topics.");
         return result(report);
     }
 

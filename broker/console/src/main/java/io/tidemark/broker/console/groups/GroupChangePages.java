@@ -48,7 +48,8 @@ public final class GroupChangePages {
 
     public record DeleteGroupForm(String name, int members, int partitions) implements View {}
 
-    public record DeadLetterForm(String name, BoundedRedrive redrive, boolean isSent, boolean mayAppend) implements View {}
+    public record DeadLetterForm(String name, BoundedRedrive redrive, boolean isSent,
+            boolean mayAppend) implements View {}
 
     private GroupChangePages() {}
 
@@ -153,7 +154,9 @@ public final class GroupChangePages {
                     + (mayAppend ? ", and to append where necessary" : ""));
         }
         BoundedRedrive redrive = BoundedRedrive.run(visit.cluster(), name,
-                visit.number("max", 1, MAX_LETTERS).orElse((long) MAX_LETTERS), isSending, mayAppend, visit.clock());
-        return new FullPage(MenuItem.GROUPS, "Dead letters", new DeadLetterForm(name, redrive, isSending, mayAppend));
+                visit.number("max", 1, MAX_LETTERS).orElse((long) MAX_LETTERS), isSending, mayAppend,
+                visit.clock());
+        return new FullPage(MenuItem.GROUPS, "Dead letters",
+                new DeadLetterForm(name, redrive, isSending, mayAppend));
     }
 }

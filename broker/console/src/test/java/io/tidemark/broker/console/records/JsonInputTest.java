@@ -13,7 +13,8 @@ class JsonInputTest {
     void aKeyIsSpeltAsOverHttpAndAValueAsItWasTyped() throws Exception {
         byte[] typed = "{\"shop\": \"z\\u00fcrich\"}".getBytes(UTF_8);
 
-        assertThat(ProducePages.json(RecordPart.KEY, typed)).asString(UTF_8).isEqualTo("{\"shop\":\"zürich\"}");
+        assertThat(ProducePages.json(RecordPart.KEY, typed)).asString(UTF_8)
+                .isEqualTo("{\"shop\":\"zürich\"}");
         assertThat(ProducePages.json(RecordPart.VALUE, typed)).isEqualTo(typed);
         assertThatThrownBy(() -> ProducePages.json(RecordPart.KEY, "ann".getBytes(UTF_8)))
                 .hasMessageContaining("in quotes");

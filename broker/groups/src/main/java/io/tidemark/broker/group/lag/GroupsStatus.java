@@ -107,11 +107,12 @@ public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
     private Stream<String> readers(GroupsState state, String topic) {
         ClusterImage image = broker.images().get();
         TopicImage known = image.topics().topic(topic);
-        return state.groupIds().stream().filter(id -> !RedriveProgress.isGroup(id, state, image)).filter(id -> {
-            StoredShareGroup share = state.shareGroup(id);
-            return share == null ? state.offsets(id).ofTopics(topic::equals).iterator().hasNext()
-                    : known != null && share.states().names().containsKey(known.id());
-        });
+        return state.groupIds().stream().filter(id -> !RedriveProgress.isGroup(id, state, image))
+                .filter(id -> {
+                    StoredShareGroup share = state.shareGroup(id);
+                    return share == null ? state.offsets(id).ofTopics(topic::equals).iterator().hasNext()
+                            : known != null && share.states().names().containsKey(known.id());
+                });
     }
 
     private void addUnread(GroupsPart.Builder response, List<UnreadRange> ranges, Runnable done) {

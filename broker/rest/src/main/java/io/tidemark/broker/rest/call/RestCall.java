@@ -67,7 +67,8 @@ public record RestCall(Delegation user, RecordCall http, Map<String, String> var
                         + HttpLimits.MAX_RECORDS_BODY_BYTES + " bytes.");
             return body;
         } catch (IOException _) {
-            throw RestError.malformed("The Content-Encoding is gzip, but the body is not gzip, or is damaged.");
+            throw RestError
+                    .malformed("The Content-Encoding is gzip, but the body is not gzip, or is damaged.");
         }
     }
 

@@ -16,7 +16,8 @@ import java.util.function.IntConsumer;
 public final class RestMetrics implements MetricSource {
     /** What has happened to a record. */
     public enum RecordEvent {
-        WRITTEN, WRITE_FAILED, READ, RECEIVED, ACCEPTED, RELEASED, REJECTED, RENEWED, RETURNED, RECEIPT_FAILED,
+        WRITTEN, WRITE_FAILED, READ, RECEIVED, ACCEPTED, RELEASED, REJECTED, RENEWED, RETURNED,
+        RECEIPT_FAILED,
         /** Its write has failed since there is no room for its idempotency key. */
         KEY_REFUSED
     }

@@ -125,7 +125,8 @@ final class EventStream implements ReplyStream {
 
     private static ByteBuffer problem(RestError error, int reconnectMs) {
         return JsonReplies.bytes(json -> {
-            json.writeRaw("retry: " + Math.max(error.retryAfterMs(), reconnectMs) + "\nevent: problem\ndata: ");
+            json.writeRaw(
+                    "retry: " + Math.max(error.retryAfterMs(), reconnectMs) + "\nevent: problem\ndata: ");
             JsonReplies.writeFailure(json, error);
             json.writeRaw('\n');
         });

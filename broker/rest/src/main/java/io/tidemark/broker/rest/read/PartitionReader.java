@@ -174,7 +174,8 @@ final class PartitionReader {
         if (partitions.size() > known.size())
             throw RestError.unavailable("This node does not have all partitions of the last event id yet.");
         return partitions.values().stream().collect(Collectors
-                .groupingBy(each -> route.partition(each.index).leaderId(), TreeMap::new, Collectors.toList()));
+                .groupingBy(each -> route.partition(each.index).leaderId(), TreeMap::new,
+                        Collectors.toList()));
     }
 
     private static boolean mayHaveRecords(List<FollowedPartition> led) {
@@ -184,7 +185,8 @@ final class PartitionReader {
     /** Returns the partitions of the next leader that may have records. After a timeout there is none, and any will do. */
     private List<FollowedPartition> nextTurn(NavigableMap<Integer, List<FollowedPartition>> byLeader) {
         Map.Entry<Integer, List<FollowedPartition>> next = Stream
-                .concat(byLeader.tailMap(latestLeader, false).entrySet().stream(), byLeader.entrySet().stream())
+                .concat(byLeader.tailMap(latestLeader, false).entrySet().stream(),
+                        byLeader.entrySet().stream())
                 .filter(each -> mayHaveRecords(each.getValue())).findFirst().orElseGet(byLeader::lastEntry);
         latestLeader = next.getKey();
         return next.getValue();
@@ -236,10 +238,12 @@ final class PartitionReader {
             ReadOptions options, PageLayout layout) {
         Map<Integer, Long> before = offsetsOf(partitions.values());
         return completedFuture(fetched).thenComposeAsync(_ -> {
-            RecordPage page = RecordPage.of(fetched, source::endOffset, options, options.renderer(route.name()));
+            RecordPage page = RecordPage.of(fetched, source::endOffset, options,
+                    options.renderer(route.name()));
             // The error of a partition comes again, so it can wait while its leader has records in others.
             if (fetched.problem() != null && page.records().isEmpty() && page.progress().entrySet().stream()
-                    .allMatch(each -> Objects.equals(before.get(each.getKey()), each.getValue().nextOffset())))
+                    .allMatch(
+                            each -> Objects.equals(before.get(each.getKey()), each.getValue().nextOffset())))
                 throw fetched.problem();
             return page.renderer().prepare(schemas, call, page.records()).thenApplyAsync(
                     _ -> new RenderedPage(

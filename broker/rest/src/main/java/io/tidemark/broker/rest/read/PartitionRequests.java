@@ -58,9 +58,11 @@ record PartitionRequests(Gateway gateway, TopicQuery topic, boolean isCommitted)
     private ListOffsetsRequestData listing(TopicRoute route, List<Integer> partitions, long position) {
         return new ListOffsetsRequestData().setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID)
                 .setIsolationLevel(isolationLevel().id())
-                .setTopics(List.of(new ListOffsetsTopic().setName(route.name()).setPartitions(partitions.stream()
-                        .map(each -> new ListOffsetsPartition().setPartitionIndex(each).setTimestamp(position))
-                        .toList())));
+                .setTopics(List.of(new ListOffsetsTopic().setName(route.name())
+                        .setPartitions(partitions.stream()
+                                .map(each -> new ListOffsetsPartition().setPartitionIndex(each)
+                                        .setTimestamp(position))
+                                .toList())));
     }
 
     private IsolationLevel isolationLevel() {
@@ -72,7 +74,8 @@ record PartitionRequests(Gateway gateway, TopicQuery topic, boolean isCommitted)
             int maxBytes, int maxWaitMs) {
         OneOffFetch fetch = OneOffFetch.asConsumer(maxBytes, isolationLevel()).waitingUpTo(maxWaitMs);
         offsets.forEach(
-                (partition, offset) -> fetch.add(new TopicIdPartition(route.id(), partition, route.name()), offset));
+                (partition, offset) -> fetch.add(new TopicIdPartition(route.id(), partition, route.name()),
+                        offset));
         return gateway
                 .call(topic.user(), route.leader(offsets.firstEntry().getKey()), OneOffFetch.VERSION,
                         fetch.request(), FetchResponseData.class)

@@ -22,7 +22,8 @@ public record ReadOptions(int maxRecords, int maxBytes, int timeoutMs, ShownForm
 
     /** Returns these options for a page that is no larger than some limits. */
     ReadOptions within(int records, int bytes, int waitMs) {
-        return new ReadOptions(Math.min(maxRecords, records), Math.min(maxBytes, bytes), waitMs, keys, values);
+        return new ReadOptions(Math.min(maxRecords, records), Math.min(maxBytes, bytes), waitMs, keys,
+                values);
     }
 
     public RecordRenderer renderer(String topic) {

@@ -59,7 +59,8 @@ public final class ReadRoutes {
         Function<Long, CompletableFuture<Long>> offsetAt = position -> gateway
                 .retrying(source.topic(), route -> source.resolve(route, List.of(partition), position))
                 .thenApply(offsets -> Objects.requireNonNull(offsets.get(partition)));
-        return offsetAt.apply(PartitionRequests.EARLIEST).thenCombine(offsetAt.apply(PartitionRequests.LATEST),
+        return offsetAt.apply(PartitionRequests.EARLIEST).thenCombine(
+                offsetAt.apply(PartitionRequests.LATEST),
                 (first, end) -> JsonReplies.ok(json -> {
                     json.writeStartObject();
                     json.writeNumberField("beginning_offset", first);
@@ -75,7 +76,8 @@ public final class ReadRoutes {
         PartitionRange range = new PartitionRange(call.partition(), call.partition());
         long position = position(lastEventId(call).or(() -> call.parameter("offset")).orElse("earliest"));
         CompletableFuture<PartitionReader> reader = reader(call, source, range,
-                route -> position == PartitionRequests.LATEST ? source.resolve(route, range.in(route), position)
+                route -> position == PartitionRequests.LATEST
+                        ? source.resolve(route, range.in(route), position)
                         : completedFuture(Map.of(range.first(), position)));
         if (wantsStream(call.http().head()))
             return stream(call, reader, options, false);
@@ -88,7 +90,8 @@ public final class ReadRoutes {
         call.allowOnly(TOPIC_PARAMETERS);
         PartitionRequests source = source(call, isCommitted(call));
         ReadOptions options = ReadOptions.of(call);
-        PartitionRange range = call.parameter("partitions").map(PartitionRange::parse).orElse(PartitionRange.ALL);
+        PartitionRange range = call.parameter("partitions").map(PartitionRange::parse)
+                .orElse(PartitionRange.ALL);
         Optional<TopicEventId> last = lastEventId(call).map(TopicEventId::parse);
         String offset = call.parameter("offset").orElse("earliest");
         if (!offset.equals("earliest") && !offset.equals("latest"))
@@ -112,7 +115,8 @@ public final class ReadRoutes {
             ReadOptions options, boolean isOfTopic) {
         return reader.thenCompose(each -> new EventStream(each, options, isOfTopic, gateway.clock()).open())
                 .exceptionally(
-                        failure -> failure(call.http().head(), RestError.of(failure), EventStream.RECONNECT_MS));
+                        failure -> failure(call.http().head(), RestError.of(failure),
+                                EventStream.RECONNECT_MS));
     }
 
     /** A generated client accepts all types that the OpenAPI file lists, and cannot wait for the end of a stream. */
@@ -134,7 +138,8 @@ public final class ReadRoutes {
 
     /** A browser that resumes a stream repeats its first URL, so the header comes first. Polyfills use the parameter. */
     private static Optional<String> lastEventId(RestCall call) {
-        return Stream.of(call.header("last-event-id"), call.parameter("lastEventId")).flatMap(Optional::stream)
+        return Stream.of(call.header("last-event-id"), call.parameter("lastEventId"))
+                .flatMap(Optional::stream)
                 .filter(id -> !id.isEmpty()).findFirst();
     }
 

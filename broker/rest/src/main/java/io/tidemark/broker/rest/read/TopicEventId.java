@@ -72,8 +72,9 @@ record TopicEventId(int topicTag, SortedMap<Integer, Long> offsets) {
         if (topicTag != tagOf(topicId))
             throw PartitionRequests.outOfRange("The last event id is of another topic, or of a deleted one.");
         if (range.first() < offsets.firstKey())
-            throw RestError.malformed("The last event id is of a stream without the partition " + range.first()
-                    + "; repeat its parameter partitions.");
+            throw RestError
+                    .malformed("The last event id is of a stream without the partition " + range.first()
+                            + "; repeat its parameter partitions.");
         SortedMap<Integer, Long> wanted = new TreeMap<>(offsets);
         wanted.keySet().removeIf(each -> each < range.first() || each > range.last());
         return wanted;

@@ -105,7 +105,8 @@ public final class SchemaAccess {
     private CompletableFuture<UsableSchema> parse(SchemaQuery query, JsonNode found) {
         UUID guid = UUID.fromString(found.path("guid").asText());
         int id = found.path("id").asInt(query.id());
-        return Optional.ofNullable(registry.images().current()).filter(image -> isPermitted(image, query, guid))
+        return Optional.ofNullable(registry.images().current())
+                .filter(image -> isPermitted(image, query, guid))
                 .flatMap(image -> parse(image, query, guid, id))
                 .map(CompletableFuture::completedFuture)
                 .orElseGet(() -> registry.images().latest()
@@ -122,14 +123,16 @@ public final class SchemaAccess {
             return true;
         String name = image.resolveAlias(SubjectName.parse(query.subject())).name();
         return image.versions().withGuid(guid)
-                .anyMatch(each -> each.id() == query.id() && each.isLive() && each.subject().name().equals(name));
+                .anyMatch(each -> each.id() == query.id() && each.isLive()
+                        && each.subject().name().equals(name));
     }
 
     private Optional<UsableSchema> parse(RegistryImage image, SchemaQuery query, UUID guid, int id) {
         if (!isPermitted(image, query, guid))
-            throw new RestError(422, 42205, ("Schema %d is no version of the subject '%s', or that version is deleted."
-                    + " Send the schema itself, or name its subject in a write by v3.")
-                    .formatted(id, query.subject()));
+            throw new RestError(422, 42205,
+                    ("Schema %d is no version of the subject '%s', or that version is deleted."
+                            + " Send the schema itself, or name its subject in a write by v3.")
+                            .formatted(id, query.subject()));
         try {
             return image.versions().withGuid(guid).filter(each -> id == 0 || each.id() == id).findFirst()
                     .map(version -> new UsableSchema(version.id(), version.content().type(),

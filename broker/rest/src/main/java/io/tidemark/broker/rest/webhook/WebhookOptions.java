@@ -38,7 +38,8 @@ public record WebhookOptions(@Nullable String keyHeader, @Nullable JsonPointer k
                 keyField == null ? null : pointer(keyField), isKeyJson,
                 isSecond(parameters, "key_optional", "false", "true"),
                 parameters.getOrDefault("headers", List.of()).stream()
-                        .flatMap(each -> List.of(each.split(",", -1)).stream()).map(WebhookOptions::headerName)
+                        .flatMap(each -> List.of(each.split(",", -1)).stream())
+                        .map(WebhookOptions::headerName)
                         .distinct().toList());
     }
 

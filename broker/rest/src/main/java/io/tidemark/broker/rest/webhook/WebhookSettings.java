@@ -61,11 +61,14 @@ public final class WebhookSettings {
         for (String each : items(text, ",")) {
             String[] pair = each.split("\\s*=\\s*", 2);
             if (pair.length < 2 || pair[1].length() < MIN_SECRET_CHARS)
-                throw new IllegalArgumentException("Each item of http.webhook.secrets must be NAME=SECRET, with a"
-                        + " secret of at least " + MIN_SECRET_CHARS + " characters and without a comma.");
+                throw new IllegalArgumentException(
+                        "Each item of http.webhook.secrets must be NAME=SECRET, with a"
+                                + " secret of at least " + MIN_SECRET_CHARS
+                                + " characters and without a comma.");
             if (!seen.add(pair[1]))
-                throw new IllegalArgumentException("http.webhook.secrets has a secret twice. The URL is not signed,"
-                        + " so a request for one webhook would be valid for the other: give each its own secret.");
+                throw new IllegalArgumentException(
+                        "http.webhook.secrets has a secret twice. The URL is not signed,"
+                                + " so a request for one webhook would be valid for the other: give each its own secret.");
             byName.computeIfAbsent(pair[0], _ -> new ArrayList<>()).add(new Secret(pair[1]));
         }
         return byName;
@@ -77,7 +80,8 @@ public final class WebhookSettings {
             String[] pair = each.split("=", 2);
             if (pair.length < 2 || !OPTIONS.contains(pair[0]))
                 throw RestError.malformed(
-                        "each word must be OPTION=VALUE, where OPTION is one of " + String.join(", ", OPTIONS) + ".");
+                        "each word must be OPTION=VALUE, where OPTION is one of " + String.join(", ", OPTIONS)
+                                + ".");
             options.computeIfAbsent(pair[0], _ -> new ArrayList<>()).add(pair[1]);
         }
         return options;
@@ -104,7 +108,8 @@ public final class WebhookSettings {
         if (secrets.isEmpty() || secrets.size() > MAX_SECRETS)
             throw RestError.malformed("http.webhook.secrets must have one or two secrets with its name.");
         String user = required(options, "user").replaceFirst("^User:", "");
-        return new SignedWebhook(topic, WebhookOptions.of(options), new KafkaPrincipal(KafkaPrincipal.USER_TYPE, user),
+        return new SignedWebhook(topic, WebhookOptions.of(options),
+                new KafkaPrincipal(KafkaPrincipal.USER_TYPE, user),
                 scheme, secrets);
     }
 }

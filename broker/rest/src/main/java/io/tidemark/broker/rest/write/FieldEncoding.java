@@ -33,7 +33,8 @@ sealed interface FieldEncoding {
     default ByteBuffer encodeKey(JsonSlice data, Map<SchemaQuery, UsableSchema> schemas) {
         return this != Schemaless.JSON ? encode(data, schemas)
                 : ByteBuffer.wrap(JsonKeys.spell(data.raw()).orElseThrow(
-                        () -> RestError.invalid("it is nested too deeply, or has too long a name or number.")));
+                        () -> RestError
+                                .invalid("it is nested too deeply, or has too long a name or number.")));
     }
 
     default ByteBuffer encode(JsonSlice data, Map<SchemaQuery, UsableSchema> schemas) {

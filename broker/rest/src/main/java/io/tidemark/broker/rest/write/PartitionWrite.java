@@ -142,7 +142,8 @@ final class PartitionWrite {
         fail(culprits.isEmpty() ? errorOf(outcome)
                 : RestError.of(outcome.error(), culprits.get(Collections.min(culprits.keySet())))
                         .at("Another record for the same partition was refused"));
-        culprits.forEach((index, why) -> records.get(first + index).error = RestError.of(outcome.error(), why));
+        culprits.forEach(
+                (index, why) -> records.get(first + index).error = RestError.of(outcome.error(), why));
     }
 
     private RestError errorOf(WriteOutcome outcome) {
@@ -154,8 +155,9 @@ final class PartitionWrite {
         if (error == Errors.LEADER_NOT_AVAILABLE)
             return RestError.unavailable("The partition " + to.topicPartition() + " has no leader.");
         if (error == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER && digest != null)
-            return new RestError(409, 409, "An earlier request with this idempotency key has stored some or all"
-                    + " of these records, but their offsets are not known.");
+            return new RestError(409, 409,
+                    "An earlier request with this idempotency key has stored some or all"
+                            + " of these records, but their offsets are not known.");
         String message = String.valueOf(outcome.message());
         boolean lacksRoom = error == Errors.KAFKA_STORAGE_ERROR ? outcome.isRefused()
                 : error == Errors.POLICY_VIOLATION

@@ -100,13 +100,15 @@ public final class V3Stream implements BodyParts {
     public Optional<PartAnswer> answer(HttpReply reply) {
         List<String> lines = UTF_8.decode(reply.body().duplicate()).toString().lines().toList();
         boolean hasFailedWhole = lines.size() < records;
-        boolean isFatal = FATAL.stream().anyMatch(code -> lines.getFirst().startsWith("{\"error_code\":" + code + ","));
+        boolean isFatal = FATAL.stream()
+                .anyMatch(code -> lines.getFirst().startsWith("{\"error_code\":" + code + ","));
         if (hasFailedWhole && !isFatal && INVALID.contains(reply.status())) {
             maxRecords = records / 2;
             return Optional.empty();
         }
         maxRecords = Math.min(2 * maxRecords, MAX_PART_RECORDS);
         String answer = (String.join(LINE_END, lines) + LINE_END).repeat(hasFailedWhole ? records : 1);
-        return Optional.of(new PartAnswer(UTF_8.encode(answer), isFatal || isBroken || reply.status() == MALFORMED));
+        return Optional
+                .of(new PartAnswer(UTF_8.encode(answer), isFatal || isBroken || reply.status() == MALFORMED));
     }
 }

@@ -25,7 +25,8 @@ record WebhookBody(WebhookOptions options, Map<String, String> headers, String h
 
     SubmittedRecord read(byte[] body) {
         List<Header> chosen = options.headers().stream().filter(headers::containsKey)
-                .<Header>map(name -> new RecordHeader(headerPrefix + name, header(name).orElseThrow())).toList();
+                .<Header>map(name -> new RecordHeader(headerPrefix + name, header(name).orElseThrow()))
+                .toList();
         return new SubmittedRecord(SubmittedRecord.ANY_PARTITION, RecordBatch.NO_TIMESTAMP, key(body),
                 unchanged(body), chosen);
     }
@@ -35,21 +36,24 @@ record WebhookBody(WebhookOptions options, Map<String, String> headers, String h
     }
 
     private static SubmittedField unchanged(byte[] bytes) {
-        return new SubmittedField(FieldEncoding.Schemaless.UNCHANGED, new JsonSlice(bytes, 0, bytes.length, false));
+        return new SubmittedField(FieldEncoding.Schemaless.UNCHANGED,
+                new JsonSlice(bytes, 0, bytes.length, false));
     }
 
     private @Nullable SubmittedField key(byte[] body) {
         String header = options.keyHeader();
         JsonPointer field = options.keyField();
         if (header != null)
-            return headers.containsKey(header) ? unchanged(header(header).orElseThrow()) : missing("header " + header);
+            return headers.containsKey(header) ? unchanged(header(header).orElseThrow())
+                    : missing("header " + header);
         if (field == null)
             return null;
         JsonSlice found = JsonBody.find(body, field);
         if (found == null)
             return missing("field " + field);
         boolean losesQuotes = body[found.start()] == '"' && !options.isKeyJson();
-        return new SubmittedField(losesQuotes ? FieldEncoding.Schemaless.STRING : FieldEncoding.Schemaless.JSON,
+        return new SubmittedField(
+                losesQuotes ? FieldEncoding.Schemaless.STRING : FieldEncoding.Schemaless.JSON,
                 found);
     }
 

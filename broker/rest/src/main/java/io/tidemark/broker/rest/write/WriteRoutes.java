@@ -84,7 +84,8 @@ public final class WriteRoutes {
         RecordCall sent = call.http();
         RequestHead bare = new RequestHead(sent.head().method(), sent.head().path(), Map.of(), Map.of());
         return webhook(
-                new RestCall(call.user(), new RecordCall(sent.caller(), bare, sent.body(), sent.interrupted()),
+                new RestCall(call.user(),
+                        new RecordCall(sent.caller(), bare, sent.body(), sent.interrupted()),
                         Map.of("topic", webhook.topic()), call.registry()),
                 new WebhookBody(webhook.options(), sent.head().headers(), "unsigned."));
     }

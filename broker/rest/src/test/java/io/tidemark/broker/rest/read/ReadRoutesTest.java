@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class ReadRoutesTest {
     private static HttpReply refusal(String accepted, int status) {
         return ReadRoutes.refusal(
-                new RequestHead("GET", List.of("topics", "news", "records"), Map.of(), Map.of("accept", accepted)),
+                new RequestHead("GET", List.of("topics", "news", "records"), Map.of(),
+                        Map.of("accept", accepted)),
                 new RestError(status, status, "No room."));
     }
 
@@ -23,7 +24,8 @@ class ReadRoutesTest {
             HttpReply reply = refusal("text/event-stream", status);
             assertThat(reply.status()).isEqualTo(200);
             assertThat(UTF_8.decode(reply.body()).toString()).isEqualTo(
-                    "retry: 3000\nevent: problem\ndata: {\"error_code\":" + status + ",\"message\":\"No room.\"}\n\n");
+                    "retry: 3000\nevent: problem\ndata: {\"error_code\":" + status
+                            + ",\"message\":\"No room.\"}\n\n");
         }
         assertThat(refusal("text/event-stream", 401).status()).isEqualTo(401);
         assertThat(refusal("application/json", 503).status()).isEqualTo(503);

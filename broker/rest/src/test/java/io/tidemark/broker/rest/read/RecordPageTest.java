@@ -33,7 +33,8 @@ class RecordPageTest {
                 .setAbortedTransactions(List.of(new AbortedTransaction().setProducerId(PRODUCER)));
         ReadOptions options = new ReadOptions(10, 1_000, 0, ShownFormat.STRING, ShownFormat.STRING);
 
-        RecordPage page = RecordPage.of(new FetchedPartitions(new TreeMap<>(Map.of(0, 0L)), Map.of(0, data), null),
+        RecordPage page = RecordPage.of(
+                new FetchedPartitions(new TreeMap<>(Map.of(0, 0L)), Map.of(0, data), null),
                 _ -> 6, options, options.renderer("orders"));
 
         assertThat(page.records()).extracting(FetchedRecord::offset).containsExactly(4L);

@@ -38,7 +38,8 @@ class SignedWebhooksTest {
     }
 
     private BodySignature signature(String name, Map<String, String> headers, long nowMs) throws HttpRefusal {
-        return webhooks.signatureOf(new RequestHead("POST", List.of("webhooks", name), Map.of(), headers), nowMs)
+        return webhooks
+                .signatureOf(new RequestHead("POST", List.of("webhooks", name), Map.of(), headers), nowMs)
                 .orElseThrow();
     }
 
@@ -47,18 +48,21 @@ class SignedWebhooksTest {
         assertThat(github(OF_GITHUB).matches(BODY)).isTrue();
         assertThat(github(OF_GITHUB).user()).hasToString("User:ann");
         assertThat(github(OF_GITHUB).matches("Hello, World?".getBytes(UTF_8))).isFalse();
-        for (String each : List.of("", "sha256=", OF_GITHUB.substring(0, 69), OF_GITHUB.replace("256=", "1=")))
+        for (String each : List.of("", "sha256=", OF_GITHUB.substring(0, 69),
+                OF_GITHUB.replace("256=", "1=")))
             assertThatThrownBy(() -> github(each)).hasMessageContaining("X-Hub-Signature-256");
     }
 
     @Test
     void stripeSignsTheTimeTooWithEitherSecret() throws Exception {
         assertThat(stripe(TIME + BY_OLD, NOW_MS + 300_000).matches(BODY)).isTrue();
-        assertThat(stripe(TIME + "v1=" + "0".repeat(64) + "," + BY_NEW + ",v0=1", NOW_MS).matches(BODY)).isTrue();
+        assertThat(stripe(TIME + "v1=" + "0".repeat(64) + "," + BY_NEW + ",v0=1", NOW_MS).matches(BODY))
+                .isTrue();
         assertThat(stripe("t=1800000001," + BY_NEW, NOW_MS).matches(BODY)).isFalse();
         for (long nowMs : List.of(NOW_MS + 301_000, NOW_MS - 301_000))
             assertThatThrownBy(() -> stripe(TIME + BY_NEW, nowMs)).hasMessageContaining("300 seconds");
-        for (String each : List.of(BY_NEW, TIME + TIME + BY_NEW, "t=-1," + BY_NEW, TIME + BY_NEW.replace("v1", "v0")))
+        for (String each : List.of(BY_NEW, TIME + TIME + BY_NEW, "t=-1," + BY_NEW,
+                TIME + BY_NEW.replace("v1", "v0")))
             assertThatThrownBy(() -> stripe(each, NOW_MS)).hasMessageContaining("Stripe-Signature");
     }
 

@@ -51,7 +51,8 @@ class V3StreamTest {
     private static HttpReply write(byte[] part) {
         try {
             return JsonReplies.of(null, UTF_8.encode(new V3Body("t").read(part).stream()
-                    .map(each -> Utils.utf8(each.encode(0, Map.of(), 0).value)).collect(Collectors.joining("\n"))));
+                    .map(each -> Utils.utf8(each.encode(0, Map.of(), 0).value))
+                    .collect(Collectors.joining("\n"))));
         } catch (RestError e) {
             return JsonReplies.failure(e);
         }
@@ -65,7 +66,8 @@ class V3StreamTest {
 
         List<String> lines = serve("\uFEFF" + valid + "{\"vaule\":1}" + valid + "\n", step);
 
-        assertThat(lines).hasSize(9).startsWith(values.toArray(String[]::new)).endsWith(values.toArray(String[]::new));
+        assertThat(lines).hasSize(9).startsWith(values.toArray(String[]::new))
+                .endsWith(values.toArray(String[]::new));
         assertThat(lines.get(4)).contains("422", "/vaule is unknown");
     }
 
@@ -74,7 +76,8 @@ class V3StreamTest {
     void malformedJsonEndsTheStreamAfterTheRecordsBeforeIt(String malformed) {
         for (int step : List.of(1, 1_000))
             assertThat(serve(record("1") + malformed + record("2"), step)).satisfiesExactly(
-                    first -> assertThat(first).isEqualTo("1"), second -> assertThat(second).contains(":400,"));
+                    first -> assertThat(first).isEqualTo("1"),
+                    second -> assertThat(second).contains(":400,"));
     }
 
     @Test
@@ -92,6 +95,7 @@ class V3StreamTest {
         List<String> path = List.of("v3", "clusters", "c", "topics", "t", "records");
 
         assertThat(V3Stream.of(new RequestHead("POST", path, Map.of(), Map.of()))).isPresent();
-        assertThat(V3Stream.of(new RequestHead("POST", path, Map.of(), Map.of("idempotency-key", "k")))).isEmpty();
+        assertThat(V3Stream.of(new RequestHead("POST", path, Map.of(), Map.of("idempotency-key", "k"))))
+                .isEmpty();
     }
 }

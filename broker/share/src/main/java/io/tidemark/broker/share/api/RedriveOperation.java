@@ -29,9 +29,10 @@ record RedriveOperation(SharePartitions partitions, MetadataCache images) {
 
     /** The rights are those of a reset of the group's offsets, which can deliver the same records again. */
     NodeOperation<RedriveRequest> operation() {
-        return NodeOperation.of(NodeCall.REDRIVE, OperationRule.<RedriveRequest>requiring((request, _) -> List.of(
-                new AccessRight(AclOperation.READ, ResourceType.GROUP, request.getGroup()),
-                new AccessRight(AclOperation.READ, ResourceType.TOPIC, request.getTopic()))),
+        return NodeOperation.of(NodeCall.REDRIVE,
+                OperationRule.<RedriveRequest>requiring((request, _) -> List.of(
+                        new AccessRight(AclOperation.READ, ResourceType.GROUP, request.getGroup()),
+                        new AccessRight(AclOperation.READ, ResourceType.TOPIC, request.getTopic()))),
                 OperationAudit.each(RedriveOperation::audit), (_, request) -> redrive(request));
     }
 

@@ -117,7 +117,8 @@ final class RecordAdmission {
 
     /** Redriven records ahead of the cursor may take half of the stored state, so admitted ones get the other half. */
     private int entryLimit() {
-        return records.redriveStep() != ShareState.NO_REDRIVE && cursor < records.endOffset() ? MAX_ENTRIES / 2
+        return records.redriveStep() != ShareState.NO_REDRIVE && cursor < records.endOffset()
+                ? MAX_ENTRIES / 2
                 : MAX_ENTRIES;
     }
 

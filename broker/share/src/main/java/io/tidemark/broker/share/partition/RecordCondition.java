@@ -74,7 +74,8 @@ public record RecordCondition(Phase phase, int deliveryCount, long owner, long s
     /** Returns the condition before {@link #acquired}. Both are stored alike, so this change needs no write. */
     RecordCondition returned() {
         return deliveryCount == 1 ? NEW
-                : new RecordCondition(Phase.AVAILABLE, deliveryCount - 1, 0, 0, 0, firstDeliverySize, Cause.NONE);
+                : new RecordCondition(Phase.AVAILABLE, deliveryCount - 1, 0, 0, 0, firstDeliverySize,
+                        Cause.NONE);
     }
 
     RecordCondition resumed() {

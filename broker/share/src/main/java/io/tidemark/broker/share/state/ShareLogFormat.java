@@ -139,7 +139,8 @@ final class ShareLogFormat implements LogFormat<ShareStates, ShareRecord> {
                 tagged.getOrDefault(EpochField.WRITER.tag(), ShareState.NO_WRITER), startOffset,
                 tagged.getOrDefault(COUNT_TAG, ShareSnapshot.UNKNOWN_COUNT),
                 createdMs,
-                writtenMs, batches, tagged.getOrDefault(EpochField.REDRIVE_STEP.tag(), ShareState.NO_REDRIVE));
+                writtenMs, batches,
+                tagged.getOrDefault(EpochField.REDRIVE_STEP.tag(), ShareState.NO_REDRIVE));
     }
 
     private static ShareRecord update(SharePartitionId partition, FieldReader fields) {

@@ -17,7 +17,8 @@ import java.util.List;
  * @param redriveStep see {@link ShareState#redriveStep}
  */
 record ShareSnapshot(int snapshotEpoch, int stateEpoch, int leaderEpoch, int writerEpoch, long startOffset,
-        int deliveryCompleteCount, long createdMs, long writtenMs, List<StateBatch> batches, int redriveStep) {
+        int deliveryCompleteCount, long createdMs, long writtenMs, List<StateBatch> batches,
+        int redriveStep) {
     static final int UNKNOWN_COUNT = -1;
 
     ShareSnapshot {

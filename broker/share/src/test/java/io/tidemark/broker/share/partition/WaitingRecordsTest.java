@@ -137,7 +137,8 @@ class WaitingRecordsTest implements ShareGroupRules {
     }
 
     private void acknowledge(AcknowledgeType type, long offset, ConsumerNote note) {
-        run(() -> partition.acknowledge(1, List.of(new Acknowledgement(offset, offset, type, note)), _ -> {}));
+        run(() -> partition.acknowledge(1, List.of(new Acknowledgement(offset, offset, type, note)),
+                _ -> {}));
     }
 
     private RedriveResult redrive(int step, Long... offsets) {
@@ -227,7 +228,8 @@ class WaitingRecordsTest implements ShareGroupRules {
         LongFunction<String> reason = offset -> offset + "x".repeat(900);
         take().forEach(each -> acknowledge(AcknowledgeType.REJECT, each,
                 new ConsumerNote(OptionalInt.empty(), reason.apply(each))));
-        assertThat(givenUp).hasSize(100).allMatch(each -> each.reason().equals(reason.apply(each.firstOffset())));
+        assertThat(givenUp).hasSize(100)
+                .allMatch(each -> each.reason().equals(reason.apply(each.firstOffset())));
 
         givenUp.clear();
         elect();
@@ -328,7 +330,8 @@ class WaitingRecordsTest implements ShareGroupRules {
         }
 
         List<ShareState> stored = new ArrayList<>();
-        run(() -> store.read(ID, Integer.MAX_VALUE, result -> stored.add(((ReadResult.Found) result).state())));
+        run(() -> store.read(ID, Integer.MAX_VALUE,
+                result -> stored.add(((ReadResult.Found) result).state())));
         assertThat(StateBatches.replace(List.of(), stored.getFirst().batches(), 0).size()).isBetween(30_000,
                 38_000);
     }

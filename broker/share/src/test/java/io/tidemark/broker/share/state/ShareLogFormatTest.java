@@ -24,7 +24,8 @@ class ShareLogFormatTest {
             new ShareSnapshot(4, 5, 6, -1, 100, 7, 1_000, 2_000,
                     List.of(new StateBatch(100, 101, DeliveryState.AVAILABLE, 1),
                             new StateBatch(102, 108, DeliveryState.ACKNOWLEDGED, 2),
-                            new StateBatch(110, 110, DeliveryState.ARCHIVING, 5)), -1));
+                            new StateBatch(110, 110, DeliveryState.ARCHIVING, 5)),
+                    -1));
     private static final ShareRecord NEW = new ShareRecord.Snapshot(ID,
             new ShareSnapshot(0, 1, 0, -1, -1, -1, 1_000, 1_000, List.of(), -1));
     private static final ShareRecord UPDATE = new ShareRecord.Update(ID, 4,

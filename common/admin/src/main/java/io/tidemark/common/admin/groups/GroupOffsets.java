@@ -48,7 +48,8 @@ public final class GroupOffsets {
         try {
             clusterClient.await(clusterClient.admin().deleteConsumerGroups(List.of(group)).all());
         } catch (CommandException e) {
-            if (e.getCause() instanceof PolicyViolationException && RedriveGroup.shareGroupOf(group).isPresent())
+            if (e.getCause() instanceof PolicyViolationException
+                    && RedriveGroup.shareGroupOf(group).isPresent())
                 throw new CommandException(RedriveGroup.NOT_DELETABLE, e);
             throw e;
         }

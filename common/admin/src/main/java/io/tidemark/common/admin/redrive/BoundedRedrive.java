@@ -20,7 +20,8 @@ import java.util.concurrent.TimeUnit;
  * @param report as the command prints it
  * @param isCut whether a limit has ended it, so that letters may be left
  */
-public record BoundedRedrive(List<String> lettersTopics, long records, long needingAppend, String report, boolean isCut) {
+public record BoundedRedrive(List<String> lettersTopics, long records, long needingAppend, String report,
+        boolean isCut) {
     private static final int TIME_LIMIT_S = 20;
 
     /** Handles up to {@code max} dead letters of a group. */
@@ -29,7 +30,8 @@ public record BoundedRedrive(List<String> lettersTopics, long records, long need
         List<String> topics = LetterTopics.read(cluster, group).all();
         RedriveReport report = new RedriveReport(null, !isSending, _ -> {}, clock);
         RedriveRun run = new RedriveRun(cluster,
-                new Wanted(group, new LetterFilter(Set.of(), null, null), max, mayAppend), null, null, isSending, clock);
+                new Wanted(group, new LetterFilter(Set.of(), null, null), max, mayAppend), null, null,
+                isSending, clock);
         Future<?> limit = CompletableFuture.runAsync(run::stop,
                 CompletableFuture.delayedExecutor(TIME_LIMIT_S, TimeUnit.SECONDS));
         run.run(topics, report);

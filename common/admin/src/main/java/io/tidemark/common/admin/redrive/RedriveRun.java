@@ -98,7 +98,8 @@ public final class RedriveRun {
                         DEFAULTS)) {
             OriginalRecords originals = new OriginalRecords(forOriginals, clock);
             if (!isSending) {
-                run(letters, new Services(forLetters, originals, origins, sender(null, report), clock), report);
+                run(letters, new Services(forLetters, originals, origins, sender(null, report), clock),
+                        report);
                 return;
             }
             Map<String, Object> settings = with(PRODUCER,
@@ -107,7 +108,8 @@ public final class RedriveRun {
                     compression -> clusterClient.producer(with(settings, compression), Map.of()),
                     forLetters.groupMetadata())) {
                 sender.begin();
-                run(letters, new Services(forLetters, originals, origins, sender(sender, report), clock), report);
+                run(letters, new Services(forLetters, originals, origins, sender(sender, report), clock),
+                        report);
             }
         } catch (ProducerFencedException | InvalidProducerEpochException e) {
             throw new CommandException("Another 'groups redrive " + wanted.group() + "' has taken over", e);

@@ -33,7 +33,8 @@ public record RedriveStep(int number, List<Long> offsets) {
     }
 
     /** Returns the incomplete steps among the offsets of a {@link RedriveGroup}. */
-    public static Map<TopicPartition, RedriveStep> incomplete(Map<TopicPartition, OffsetAndMetadata> committed)
+    public static Map<TopicPartition, RedriveStep> incomplete(
+            Map<TopicPartition, OffsetAndMetadata> committed)
             throws CommandException {
         Map<TopicPartition, RedriveStep> steps = new HashMap<>();
         for (Map.Entry<TopicPartition, OffsetAndMetadata> each : committed.entrySet()) {

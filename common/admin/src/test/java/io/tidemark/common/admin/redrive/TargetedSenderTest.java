@@ -58,7 +58,8 @@ class TargetedSenderTest {
     }
 
     private static RestoredRecord record(long offset, boolean isInLog) throws MalformedLetter {
-        RestoredRecord found = RestoredRecord.of(DeadLetter.parse(LetterFixture.letter(offset, offset, "poison")),
+        RestoredRecord found = RestoredRecord.of(
+                DeadLetter.parse(LetterFixture.letter(offset, offset, "poison")),
                 Optional.of(LetterFixture.record(LetterFixture.ORDERS, offset, 0, "k", "v", Map.of())));
         return new RestoredRecord(found.letter(), found.record(), isInLog);
     }

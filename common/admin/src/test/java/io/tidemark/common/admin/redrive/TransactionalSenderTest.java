@@ -99,7 +99,8 @@ class TransactionalSenderTest {
     void withARefusedRecordNothingIsCommitted() throws Exception {
         tooLarge = LetterFixture.bytes("large");
         RestoredRecord refused = restored(7, "large");
-        assertThat(sender.send(List.of(restored(6, "v"), refused, restored(8, "w")), PROGRESS)).isEqualTo(Map.of(refused, "larger than 5 bytes"));
+        assertThat(sender.send(List.of(restored(6, "v"), refused, restored(8, "w")), PROGRESS))
+                .isEqualTo(Map.of(refused, "larger than 5 bytes"));
         assertThat(producer.transactionAborted()).isTrue();
         assertThat(producer.history()).isEmpty();
         assertThat(producer.consumerGroupOffsetsHistory()).isEmpty();

@@ -92,7 +92,8 @@ final class AvroBinaries {
     private static byte[] checked(Schema type, byte[] bytes, JsonNode value) {
         if (type.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
             checkDigits(bytes.length);
-            if (bytes.length == 0 || new BigDecimal(new BigInteger(bytes)).precision() > decimal.getPrecision())
+            if (bytes.length == 0
+                    || new BigDecimal(new BigInteger(bytes)).precision() > decimal.getPrecision())
                 throw AvroMismatch.expected(
                         "a JSON number, or Avro's bytes of a decimal of precision " + decimal.getPrecision(),
                         value);

@@ -134,7 +134,8 @@ final class AvroFromJson {
         List<BranchValue> all = AvroUnions.plain(union, value);
         return notation == BinaryNotation.READABLE || inDefault || all.size() < 2 ? all
                 : all.stream()
-                        .filter(each -> !AvroBinaries.isOnlyStandard(union.getTypes().get(each.index()), value))
+                        .filter(each -> !AvroBinaries.isOnlyStandard(union.getTypes().get(each.index()),
+                                value))
                         .toList();
     }
 

@@ -113,10 +113,12 @@ class AvroPayloadTest {
         int refused = 0;
         for (int cents = -200; cents < 15_000; cents++) {
             byte[] unscaled = BigInteger.valueOf(cents).toByteArray();
-            String json = "{\"a\":" + TextNode.valueOf(new String(unscaled, StandardCharsets.ISO_8859_1)) + "}";
+            String json = "{\"a\":" + TextNode.valueOf(new String(unscaled, StandardCharsets.ISO_8859_1))
+                    + "}";
             try {
                 assertThat(schema.fromStandardJson(json, Integer.MAX_VALUE)).containsExactly(
-                        schema.fromStandardJson("{\"a\":" + BigDecimal.valueOf(cents, 2) + "}", Integer.MAX_VALUE));
+                        schema.fromStandardJson("{\"a\":" + BigDecimal.valueOf(cents, 2) + "}",
+                                Integer.MAX_VALUE));
             } catch (InvalidPayloadException e) {
                 assertThat(e).hasMessageContaining("as a JSON number");
                 refused++;
@@ -138,7 +140,8 @@ class AvroPayloadTest {
             {'type':'fixed','name':'F','size':16,'logicalType':'uuid'} | '0001' | 16 bytes
             """)
     void standardJsonWithTwoMeaningsOrNoneIsRefused(String type, String value, String message) {
-        assertThatThrownBy(() -> avro(record("R", type)).fromStandardJson(quoted("{'a':" + value + "}"), 1_000))
+        assertThatThrownBy(
+                () -> avro(record("R", type)).fromStandardJson(quoted("{'a':" + value + "}"), 1_000))
                 .isInstanceOf(InvalidPayloadException.class).hasMessageContaining(message);
     }
 

@@ -146,7 +146,8 @@ public final class ScheduleWorkload implements AutoCloseable {
             throws IOException, InterruptedException {
         WriteOutcome outcome = sender.send(SCHEDULES, change.id(), change.value(), change.headers(TARGET));
         switch (outcome) {
-            case ACKNOWLEDGED -> sent.add(new SentChange(change, OptionalLong.of(System.currentTimeMillis())));
+            case ACKNOWLEDGED ->
+                sent.add(new SentChange(change, OptionalLong.of(System.currentTimeMillis())));
             case UNKNOWN -> sent.add(new SentChange(change, OptionalLong.empty()));
             case REFUSED -> refused.add(change);
         }

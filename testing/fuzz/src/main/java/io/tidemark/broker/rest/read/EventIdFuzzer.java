@@ -13,8 +13,9 @@ import java.util.TreeMap;
 public final class EventIdFuzzer implements FuzzTarget {
     @Override
     public List<byte[]> validInputs() {
-        return List.of(new TopicEventId(7, new TreeMap<>(Map.of(3, 0L, 4, PartitionRequests.EARLIEST, 5, 1L << 40)))
-                .text().getBytes(UTF_8));
+        return List.of(
+                new TopicEventId(7, new TreeMap<>(Map.of(3, 0L, 4, PartitionRequests.EARLIEST, 5, 1L << 40)))
+                        .text().getBytes(UTF_8));
     }
 
     @Override
@@ -23,7 +24,8 @@ public final class EventIdFuzzer implements FuzzTarget {
             TopicEventId id = TopicEventId.parse(new String(input, UTF_8));
             assertThat(id.offsets().firstKey()).isNotNegative();
             assertThat(id.offsets()).hasSize(id.offsets().lastKey() - id.offsets().firstKey() + 1);
-            assertThat(id.offsets().values()).allMatch(each -> each >= 0 || each == PartitionRequests.EARLIEST);
+            assertThat(id.offsets().values())
+                    .allMatch(each -> each >= 0 || each == PartitionRequests.EARLIEST);
             return true;
         } catch (RestError refused) {
             assertThat(refused.status()).isEqualTo(400);

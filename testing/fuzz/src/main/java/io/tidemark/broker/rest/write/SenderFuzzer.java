@@ -49,8 +49,10 @@ public final class SenderFuzzer implements FuzzTarget {
             switch (kind) {
                 case "field" -> checkKey(text, body);
                 case "stream" -> checkCut(body);
-                default -> assertThat(WEBHOOKS.signatureOf(new RequestHead("POST", List.of("webhooks", kind), Map.of(),
-                        Map.of("x-hub-signature-256", text, "stripe-signature", text)), 0).orElseThrow().matches(body))
+                default -> assertThat(WEBHOOKS
+                        .signatureOf(new RequestHead("POST", List.of("webhooks", kind), Map.of(),
+                                Map.of("x-hub-signature-256", text, "stripe-signature", text)), 0)
+                        .orElseThrow().matches(body))
                         .isFalse();
             }
             return true;
@@ -60,7 +62,8 @@ public final class SenderFuzzer implements FuzzTarget {
     }
 
     private static void checkKey(String pointer, byte[] body) {
-        WebhookOptions options = WebhookOptions.of(Map.of("key_field", List.of(pointer), "key_format", List.of("json")));
+        WebhookOptions options = WebhookOptions
+                .of(Map.of("key_field", List.of(pointer), "key_format", List.of("json")));
         OutgoingRecord record = new WebhookBody(options, Map.of(), "").read(body).encode(0, Map.of(), 0);
         assertThat(record.value).isEqualTo(ByteBuffer.wrap(body));
         assertThat(JsonBody.isValue(Utils.toArray(Objects.requireNonNull(record.key)))).isTrue();

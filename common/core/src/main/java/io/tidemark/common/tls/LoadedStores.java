@@ -108,10 +108,12 @@ public final class LoadedStores implements SslEngineFactory {
     }
 
     /** Kafka's factory would read the file as UTF-8, whatever its byte-order mark says. */
-    private static void inlineTrustedPem(TlsSettings settings, Map<String, Object> delegated) throws KeyException {
+    private static void inlineTrustedPem(TlsSettings settings, Map<String, Object> delegated)
+            throws KeyException {
         String file = settings.text(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG);
         if (file.isEmpty() || settings.secret(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG).isPresent()
-                || !settings.text(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG).equals(DefaultSslEngineFactory.PEM_TYPE))
+                || !settings.text(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG)
+                        .equals(DefaultSslEngineFactory.PEM_TYPE))
             return;
         try {
             String text = read(Path.of(file));

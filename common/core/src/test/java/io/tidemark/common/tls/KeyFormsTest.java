@@ -53,7 +53,8 @@ class KeyFormsTest {
     }
 
     private static ListenerTls load(NodeConfig config, ListenerPeers peers) throws IOException {
-        return ListenerTls.load(config, newest -> TlsSettings.of(newest, "SECURE", SecurityProtocol.SSL), peers);
+        return ListenerTls.load(config, newest -> TlsSettings.of(newest, "SECURE", SecurityProtocol.SSL),
+                peers);
     }
 
     private ListenerTls load(String keys, ListenerPeers peers) throws IOException {

@@ -57,6 +57,7 @@ public final class NodeRevision {
     public static Optional<String> refusal(int nodeId, List<SupportedFeature> features) {
         return of(features) >= PREVIOUS ? Optional.empty()
                 : Optional.of(("Node %1$d runs a release older than %2$s. Upgrade all nodes to %2$s first,"
-                        + " or stop all nodes and upgrade them together.").formatted(nodeId, PREVIOUS_RELEASE));
+                        + " or stop all nodes and upgrade them together.")
+                        .formatted(nodeId, PREVIOUS_RELEASE));
     }
 }

@@ -98,7 +98,8 @@ public final class BrokerClient {
     public BrokerClient(Shard shard, Clock clock, Supplier<ClusterImage> images, Peers peers,
             int writeTimeoutMs) {
         this(shard, clock, partition -> leaderIn(images.get(), partition).orElse(PartitionImage.NO_LEADER),
-                (broker, version, request, timeoutMs, _, callback) -> peers.send(broker, version, request,
+                (int broker, short version, ApiMessage request, int timeoutMs, Runnable _,
+                        Consumer<@Nullable ApiMessage> callback) -> peers.send(broker, version, request,
                         timeoutMs, callback),
                 writeTimeoutMs);
     }

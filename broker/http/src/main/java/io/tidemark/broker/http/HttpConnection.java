@@ -86,7 +86,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private final PausableRequestDecoder decoder;
     private final BodyBuffer body;
     /** Stands for this connection among the {@link UnprovenBodies}. */
-    private final Runnable eviction = () -> refuse(HttpRefusal.noMemory());
+    private final Runnable eviction = this::evict;
     private State state = new State.Idle();
     private Shard.Timer timeout;
     private boolean keepsAlive = true;
@@ -322,9 +322,18 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 .thenAccept(reply -> server.loop().dispatch(() -> onResult(reply), () -> {}));
     }
 
+    /**
+     * When many readers connect at once, their work would take the cores while the head of a write is still unread. So a
+     * read begins only after the other requests that have arrived in this turn.
+     */
     private CompletableFuture<HttpReply> call(AdmittedRequest.OfRecords request, byte[] bytes) {
-        return CompletableFuture.completedFuture(bytes)
-                .thenCompose(_ -> request.serve().apply(bytes, interrupted));
+        return CompletableFuture.completedFuture(interrupted).thenComposeAsync(
+                interruption -> request.serve().apply(bytes, interruption),
+                isRead ? channel.eventLoop() : Runnable::run);
+    }
+
+    private void evict() {
+        refuse(HttpRefusal.noMemory());
     }
 
     private HttpReply internalError(Throwable failure) {

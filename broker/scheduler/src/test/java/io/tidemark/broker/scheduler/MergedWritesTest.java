@@ -26,8 +26,9 @@ class MergedWritesTest {
 
     private final List<SentRequest> sent = new ArrayList<>();
     private final Map<String, Long> offsets = new HashMap<>();
-    private final MergedWrites writes = new MergedWrites((broker, _, request, _, callback) -> sent
-            .add(new SentRequest(broker, (ProduceRequestData) request, callback)));
+    private final MergedWrites writes = new MergedWrites((int broker, short _, ApiMessage request, int _,
+            Consumer<@Nullable ApiMessage> callback) -> sent
+                    .add(new SentRequest(broker, (ProduceRequestData) request, callback)));
 
     private void write(int broker, int topic, int partition) {
         writes.send(broker, ProduceMessages.VERSION,

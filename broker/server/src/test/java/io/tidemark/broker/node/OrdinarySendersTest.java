@@ -149,7 +149,7 @@ class OrdinarySendersTest {
     void noClientSeesTheSecretsOrDefinesAWebhook() throws Exception {
         ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
 
-        assertThat(node.admin.describeConfigs(List.of(broker)).all().get().get(broker)
+        assertThat(node.admin.describeConfigs(List.of(broker)).all().get().values().iterator().next()
                 .get("http.webhook.secrets"))
                 .matches(each -> each.isSensitive() && each.value() == null);
         assertThatThrownBy(() -> node.admin.incrementalAlterConfigs(Map.of(broker,

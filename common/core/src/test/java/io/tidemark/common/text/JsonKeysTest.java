@@ -15,11 +15,16 @@ class JsonKeysTest {
         return JsonKeys.spell(UTF_8.encode(json)).map(each -> new String(each, UTF_8));
     }
 
+    @Test
+    void invisibleCharactersThatNeedNoEscapeLoseIt() {
+        assertThat(spell("\"\\u2028\\u007f\"")).contains("\"\u2028\u007f\"");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             "z\\u00fcrich\\/7"                     | "zürich/7"
             "\\u003ca\\u0026b\\u003E\\u0027"       | "<a&b>'"
-            "\\ud83d\\uDE80 \\u2028\\u007f."       | "🚀 \u2028\u007f."
+            "\\ud83d\\uDE80."                      | "🚀."
             "\\u0022\\u005c\\u000a\\u0009\\u001f"  | "\\"\\\\\\n\\t\\u001F"
             "\\ude80\\ud83d"                       | "\\uDE80\\uD83D"
             { "b" : [ 1 ,\t{ } ], "\\u0061": " " } | {"b":[1,{}],"a":" "}

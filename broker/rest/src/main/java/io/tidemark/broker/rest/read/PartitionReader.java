@@ -46,7 +46,7 @@ final class PartitionReader {
     /** Writes a page, on a worker. */
     @FunctionalInterface
     interface PageLayout {
-        /** @param offsets of all partitions before the page; the layout may change them */
+        /** Gets the offsets of all partitions before the page, and may change them. */
         void write(JsonGenerator json, RecordPage page, SortedMap<Integer, Long> offsets) throws IOException;
     }
 

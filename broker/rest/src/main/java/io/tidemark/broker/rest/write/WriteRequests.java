@@ -55,7 +55,8 @@ final class WriteRequests {
         this.startMs = startMs;
         client = new BrokerClient(gateway.loop(), gateway.clock(),
                 partition -> gateway.leaders().apply(partition).orElse(PartitionImage.NO_LEADER),
-                (leader, _, request, _, onUnsent, callback) -> add(leader, request, onUnsent, callback),
+                (int leader, short _, ApiMessage request, int _, Runnable onUnsent,
+                        Consumer<@Nullable ApiMessage> callback) -> add(leader, request, onUnsent, callback),
                 REPLICATION_TIMEOUT_MS);
     }
 

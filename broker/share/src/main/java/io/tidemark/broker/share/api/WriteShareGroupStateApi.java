@@ -2,7 +2,6 @@ package io.tidemark.broker.share.api;
 
 import io.tidemark.broker.share.DeliveryState;
 import io.tidemark.broker.share.SharePartitionId;
-import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
 import io.tidemark.broker.share.state.BatchFields;
 import io.tidemark.broker.share.state.EpochField;

@@ -4,7 +4,6 @@ import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareState;
 import io.tidemark.broker.share.ShareStateStore.ReadResult;
 import io.tidemark.broker.share.ShareStateStore.SummaryResult;
-import io.tidemark.broker.share.StateBatch;
 import io.tidemark.broker.share.StateUpdate;
 import io.tidemark.broker.share.state.BatchFields;
 import io.tidemark.broker.share.state.EpochField;

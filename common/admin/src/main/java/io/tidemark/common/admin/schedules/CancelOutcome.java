@@ -16,7 +16,8 @@ public enum CancelOutcome {
             case UNCERTAIN -> "The schedule " + id
                     + " is no longer pending, but may have been delivered just before the cancellation";
             case NOT_PENDING ->
-                "The schedule " + id + " is not pending: it was delivered or cancelled, or has never existed";
+                "The schedule " + id + " is not pending: it was delivered or cancelled, or has never existed"
+                        + " (an id that was written as JSON includes its quotes)";
         };
     }
 }

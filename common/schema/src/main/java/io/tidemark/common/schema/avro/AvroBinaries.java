@@ -38,7 +38,7 @@ final class AvroBinaries {
     enum BinaryNotation {
         /** The usual notation, which {@link #toJson} writes. */
         READABLE,
-        /** Its bytes, as in Avro's JSON encoding. A string that is valid in both notations is refused. */
+        /** Its bytes, as in Avro's JSON encoding. A string that may be meant in either notation is refused. */
         STANDARD
     }
 
@@ -62,15 +62,16 @@ final class AvroBinaries {
     static byte[] fromJson(Schema type, JsonNode value, BinaryNotation notation) {
         if (notation == BinaryNotation.READABLE || !value.isTextual())
             return fromReadable(type, value);
-        if (!isReadable(type, value))
-            return checked(type, fromCharacters(value), value);
+        // Any mistyped amount, such as "12,50", is also the bytes of another one.
         if (logicalName(type).endsWith("decimal"))
-            throw AvroMismatch.ambiguous(value, "a numeral or Avro's bytes of another amount; "
+            throw AvroMismatch.ambiguous(value, "an amount or Avro's bytes of another one; "
                     + "send the amount as a JSON number, without quotes");
-        if (value.asText().length() == type.getFixedSize())
+        // The bytes of any duration below a few million days have zeros, and no text has.
+        if (logicalName(type).equals("duration") && value.asText().length() == type.getFixedSize()
+                && value.asText().indexOf(0) < 0)
             throw AvroMismatch.ambiguous(value,
-                    "a duration or Avro's 12 bytes of another one; put a zero before its months");
-        return fromReadable(type, value);
+                    "a duration or Avro's 12 bytes of another one; write it as P01M2DT3.500S");
+        return isReadable(type, value) ? fromReadable(type, value) : fromCharacters(value);
     }
 
     /** Returns whether a value is a string that the type would take for its bytes only in the standard notation. */
@@ -86,25 +87,6 @@ final class AvroBinaries {
             case "duration" -> DURATION_TEXT.matcher(text.asText()).matches();
             default -> false;
         };
-    }
-
-    /** Refuses bytes that are no decimal of their type, such as those of the text "12,50". Readers would fail on them. */
-    private static byte[] checked(Schema type, byte[] bytes, JsonNode value) {
-        if (type.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
-            checkDigits(bytes.length);
-            if (bytes.length == 0
-                    || new BigDecimal(new BigInteger(bytes)).precision() > decimal.getPrecision())
-                throw AvroMismatch.expected(
-                        "a JSON number, or Avro's bytes of a decimal of precision " + decimal.getPrecision(),
-                        value);
-        } else if (logicalName(type).equals("big-decimal")) {
-            try {
-                toJson(type, bytes);
-            } catch (InvalidPayloadException _) {
-                throw AvroMismatch.expected("a JSON number, or Avro's bytes of a big-decimal", value);
-            }
-        }
-        return bytes;
     }
 
     private static byte[] fromReadable(Schema type, JsonNode value) {

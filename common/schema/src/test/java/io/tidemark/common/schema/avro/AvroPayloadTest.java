@@ -6,15 +6,11 @@ import static io.tidemark.common.schema.parse.SchemaLiterals.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.ParsedSchema;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericDatumReader;
@@ -81,13 +77,9 @@ class AvroPayloadTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {'type':'bytes','logicalType':'decimal','precision':9,'scale':2} | '\\u0007Ï'
-            {'type':'fixed','name':'F','size':2,'logicalType':'decimal','precision':4} | 'ÿö'
-            ['string',{'type':'bytes','logicalType':'decimal','precision':9}] | {'bytes':'ab'}
-            {'type':'bytes','logicalType':'big-decimal'} | '\\u0002\\u000f\\u0002'
             {'type':'fixed','name':'F','size':16,'logicalType':'uuid'} | '0123456789abcdef'
             {'type':'string','logicalType':'uuid'} | '00010203-0405-0607-0809-0A0B0C0D0E0F'
-            {'type':'fixed','name':'F','size':12,'logicalType':'duration'} | '0123456789ab'
+            {'type':'fixed','name':'F','size':12,'logicalType':'duration'} | '0123456789a\\u0000'
             {'type':'bytes','logicalType':'unknown'} | '12.50'
             {'type':'int','logicalType':'date'} | 20240229
             {'type':'int','logicalType':'time-millis'} | 1305
@@ -106,36 +98,19 @@ class AvroPayloadTest {
                 .isEqualTo(byAvrosDecoder(record("R", type), json));
     }
 
-    @Test
-    void noAmountInStandardJsonBecomesAnother() {
-        String type = record("R", "{'type':'bytes','logicalType':'decimal','precision':9,'scale':2}");
-        ParsedSchema schema = avro(type);
-        int refused = 0;
-        for (int cents = -200; cents < 15_000; cents++) {
-            byte[] unscaled = BigInteger.valueOf(cents).toByteArray();
-            String json = "{\"a\":" + TextNode.valueOf(new String(unscaled, StandardCharsets.ISO_8859_1))
-                    + "}";
-            try {
-                assertThat(schema.fromStandardJson(json, Integer.MAX_VALUE)).containsExactly(
-                        schema.fromStandardJson("{\"a\":" + BigDecimal.valueOf(cents, 2) + "}",
-                                Integer.MAX_VALUE));
-            } catch (InvalidPayloadException e) {
-                assertThat(e).hasMessageContaining("as a JSON number");
-                refused++;
-            }
-        }
-        // One digit, two digits, a digit after a sign or a point, and a digit before a point.
-        assertThat(refused).isEqualTo(10 + 100 + 30 + 10);
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {'type':'bytes','logicalType':'decimal','precision':20,'scale':2} | '12.50' | could be a numeral
-            {'type':'bytes','logicalType':'decimal','precision':9,'scale':2} | '12,50' | precision 9
-            {'type':'bytes','logicalType':'decimal','precision':9,'scale':2} | '' | precision 9
+            {'type':'bytes','logicalType':'decimal','precision':20,'scale':2} | '12.50' | as a JSON number
+            {'type':'bytes','logicalType':'decimal','precision':9,'scale':2} | '12,50' | as a JSON number
+            {'type':'bytes','logicalType':'decimal','precision':9,'scale':2} | '' | as a JSON number
             [{'type':'bytes','logicalType':'decimal','precision':9},'string'] | '12' | 'a': "12" could be
-            {'type':'bytes','logicalType':'big-decimal'} | '1E+3' | could be a numeral
-            {'type':'bytes','logicalType':'big-decimal'} | 'twelve' | of a big-decimal
+            {'type':'bytes','logicalType':'decimal','precision':18,'scale':2} | '12.50 ' | as a JSON number
+            {'type':'bytes','logicalType':'decimal','precision':18,'scale':2} | 'NaN' | as a JSON number
+            {'type':'bytes','logicalType':'decimal','precision':9,'scale':2} | '\\u0007Ï' | as a JSON number
+            ['string',{'type':'bytes','logicalType':'decimal','precision':9}] | {'bytes':'ab'} | as a JSON number
+            {'type':'fixed','name':'F','size':12,'logicalType':'duration'} | 'P1DT12H30M5S' | could be a duration
+            {'type':'bytes','logicalType':'big-decimal'} | '1E+3' | as a JSON number
+            {'type':'bytes','logicalType':'big-decimal'} | 'twelve' | as a JSON number
             {'type':'fixed','name':'F','size':12,'logicalType':'duration'} | 'P1M2DT3.500S' | could be a duration
             {'type':'fixed','name':'F','size':16,'logicalType':'uuid'} | '0001' | 16 bytes
             """)

@@ -5,7 +5,7 @@
 
   <groupId>io.tidemark</groupId>
   <artifactId>tidemark</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Tidemark</name>
   <description>A log cluster that unmodified Kafka clients use as it is.</description>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.tidemark</groupId>
     <artifactId>tidemark-testing</artifactId>
-    <version>1.2.0</version>
+    <version>2.0.0-SNAPSHOT</version>
   </parent>
   <artifactId>tidemark-cluster</artifactId>
   <name>testing/cluster</name>

@@ -100,7 +100,7 @@ public final class BrokerClient {
         this(shard, clock, partition -> leaderIn(images.get(), partition).orElse(PartitionImage.NO_LEADER),
                 (int broker, short version, ApiMessage request, int timeoutMs, Runnable _,
                         Consumer<@Nullable ApiMessage> callback) -> peers.send(broker, version, request,
-                        timeoutMs, callback),
+                                timeoutMs, callback),
                 writeTimeoutMs);
     }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.bounded.JsonTrees;
 import java.math.BigDecimal;
 import java.math.BigInteger;

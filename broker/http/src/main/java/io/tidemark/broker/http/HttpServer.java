@@ -113,9 +113,10 @@ final class HttpServer implements MetricSource {
     void serve(HttpConnection.Service service) throws IOException {
         ServerBootstrap bootstrap = new ServerBootstrap().group(loops.eventLoops())
                 .channel(ClientListener.serverChannel()).option(ChannelOption.SO_REUSEADDR, true)
-                // Netty would accept 16 in a turn, so a writer behind a burst of readers would wait while they are served.
+                // Netty would accept one in a turn, so a writer behind a burst of readers would wait while they are served.
                 .option(ChannelOption.RECVBUF_ALLOCATOR,
-                        new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(limits.maxConnections()))
+                        new ServerChannelRecvByteBufAllocator().respectMaybeMoreData(false)
+                                .maxMessagesPerRead(limits.maxConnections()))
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 // The shards' arenas have locks, which they should share with no other thread.
                 .childOption(ChannelOption.ALLOCATOR, new AdaptiveByteBufAllocator())

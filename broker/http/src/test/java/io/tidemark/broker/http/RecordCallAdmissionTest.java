@@ -54,6 +54,23 @@ class RecordCallAdmissionTest {
     }
 
     @Test
+    void allWaitingConnectionsAreAcceptedBeforeTheFirstIsServed() throws Exception {
+        String blocking = "GET /later/block HTTP/1.1\n\n";
+        node.connect().send(blocking);
+        CompletableFuture<HttpReply> first = node.pending.take();
+        node.connect().send(blocking);
+        for (int i = 0; i < 6; i++)
+            node.connect();
+
+        first.complete(TestHttpNode.reply(200, ""));
+        CompletableFuture<HttpReply> second = node.pending.take();
+        String metrics = node.metrics();
+        second.complete(TestHttpNode.reply(200, ""));
+
+        assertThat(metrics).contains("tidemark_http_connections 8\n");
+    }
+
+    @Test
     void readsLeaveConnectionsToWrites() throws Exception {
         for (int i = 0; i < 5; i++)
             assertThat(node.connect().get("/records/read").status()).isEqualTo(200);

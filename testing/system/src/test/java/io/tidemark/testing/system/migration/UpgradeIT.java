@@ -224,7 +224,7 @@ class UpgradeIT {
     private void restartAllWithEachRelease() throws Exception {
         for (IntConsumer install : List.<IntConsumer>of(releases::downgrade, releases::upgrade)) {
             for (int node : nodes.nodes()) {
-                nodes.process(node).terminate(Duration.ofSeconds(20));
+                assertThat(nodes.process(node).terminate()).isZero();
                 install.accept(node);
             }
             nodes.startAll();

@@ -7,6 +7,7 @@ import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
+import io.tidemark.replication.cursor.BatchCursor;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;
 import io.tidemark.replication.partition.History;
 import io.tidemark.replication.record.LogRegion;
@@ -163,11 +164,25 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
 
     private FetchResponseData response(List<FetchSession.SessionResult> answers) {
         Map<Uuid, FetchResponseData.FetchableTopicResponse> topics = new LinkedHashMap<>();
-        for (FetchSession.SessionResult each : answers)
+        for (FetchSession.SessionResult each : answers) {
+            FetchResponseData.PartitionData data = partition(each.key().partition(), each.partition());
+            requireWholeBatches(data);
             topics.computeIfAbsent(each.key().topicId(),
                     id -> new FetchResponseData.FetchableTopicResponse().setTopicId(id))
-                    .partitions().add(partition(each.key().partition(), each.partition()));
+                    .partitions().add(data);
+        }
         return new FetchResponseData().setSessionId(sessionId).setResponses(List.copyOf(topics.values()));
+    }
+
+    /** A follower discards a partial batch, which has taken its share of the link for nothing. */
+    private static void requireWholeBatches(FetchResponseData.PartitionData data) {
+        BatchCursor batches = BatchCursor.of(data);
+        while (batches.next()) {
+            // Only the end counts.
+        }
+        if (batches.position() < data.records().sizeInBytes())
+            throw new AssertionError(
+                    "a follower was sent a partial batch of partition " + data.partitionIndex());
     }
 
     /** Returns a partition's part of a response, and releases its records. */

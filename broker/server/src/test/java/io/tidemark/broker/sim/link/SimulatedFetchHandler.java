@@ -7,7 +7,6 @@ import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.broker.fetch.ShardHints;
 import io.tidemark.common.port.Shard;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
-import io.tidemark.replication.cursor.BatchCursor;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;
 import io.tidemark.replication.partition.History;
 import io.tidemark.replication.record.LogRegion;
@@ -176,11 +175,8 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
 
     /** A follower discards a partial batch, which has taken its share of the link for nothing. */
     private static void requireWholeBatches(FetchResponseData.PartitionData data) {
-        BatchCursor batches = BatchCursor.of(data);
-        while (batches.next()) {
-            // Only the end counts.
-        }
-        if (batches.position() < data.records().sizeInBytes())
+        MemoryRecords records = (MemoryRecords) data.records();
+        if (records.validBytes() < records.sizeInBytes())
             throw new AssertionError(
                     "a follower was sent a partial batch of partition " + data.partitionIndex());
     }

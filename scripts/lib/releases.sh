@@ -4,6 +4,17 @@
 # The release that tests of upgrades begin with, unless they are given another one.
 released=4e899b5ec
 
+# build_in CLONE: leaves out the class caches, which take longer to make than they save in a test. The first release has
+# no function for that.
+build_in() {
+  if grep -q '^build_product()' "$1/scripts/lib/java.sh"; then
+    # shellcheck disable=SC2016 # The inner shell expands it.
+    "$BASH" -euo pipefail -c 'source "$1/scripts/lib/java.sh"; build_product' build "$1"
+  else
+    "$1/scripts/build"
+  fi
+}
+
 # distribution_of DIR|COMMIT: prints the directory of a distribution; builds a commit of this clone the first time.
 distribution_of() {
   local commit clone
@@ -20,7 +31,7 @@ distribution_of() {
     (
       set -o pipefail
       { git clone --quiet --shared --no-checkout -- "$root" "$clone" &&
-        git -C "$clone" checkout --quiet --detach "$commit" && "$clone/scripts/build"; } 2>&1 |
+        git -C "$clone" checkout --quiet --detach "$commit" && build_in "$clone"; } 2>&1 |
         keep_reporting "building $1"
     ) || die "failed to build $1."
     touch -- "$clone/built"

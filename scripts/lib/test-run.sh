@@ -10,17 +10,9 @@ progress() {
   printf '%3d:%02d  %s\n' $((SECONDS / 60)) $((SECONDS % 60)) "$*"
 }
 
-# remove_results SELECTION: only what this run reports is counted, and only what it packs is tested. The remainder
-# continues a run of the quick tests, so it keeps their reports.
+# remove_results SELECTION: only what this run reports is counted, and only what it packs is tested.
 remove_results() {
-  local each
-  for each in */*/target/surefire-reports; do
-    if [[ $1 == remainder && -d $each ]]; then
-      find "$each" -mindepth 1 -maxdepth 1 ! -name quick -exec rm -rf -- {} +
-    else
-      rm -rf -- "$each"
-    fi
-  done
+  rm -rf -- */*/target/surefire-reports
   [[ $1 == module ]] || rm -rf -- "$distribution"
   mkdir -p -- "$logs"
 }

@@ -30,11 +30,18 @@ final class GroupFailover {
     private static final int PATIENCE_S = 60;
     private static final int PAUSE_MS = 100;
 
+    /**
+     * For each partition. Some members commit each record and read one partition after the other, so with a long backlog
+     * the time of a failover would be that of their commits.
+     */
+    private static final int MAX_UNREAD = 5;
+
     private final Admin admin;
     private final KafkaProducer<String, String> producer;
     private final String name;
     /** The end offset of each partition. */
     private final Map<Integer, Long> written = new TreeMap<>();
+    private final List<GroupMember> members = new ArrayList<>();
 
     /**
      * The result of a failover.
@@ -77,10 +84,12 @@ final class GroupFailover {
         admin.createTopics(List.of(new NewTopic(name, PARTITIONS, (short) 3))).all().get(PATIENCE_S,
                 TimeUnit.SECONDS);
         try (GroupMember first = GroupMember.start(member, directory, name + "-1")) {
+            members.add(first);
             writeUntil("the first member reads all partitions", first,
                     () -> GroupMember.partitions(first.read()).size() == PARTITIONS);
             Progress beforeJoining = new Progress(committed(), first.read().size(), 0);
             try (GroupMember second = GroupMember.start(member, directory, name + "-2")) {
+                members.add(second);
                 awaitBothRead(first, second);
                 Progress beforeKilling = new Progress(committed(), first.read().size(), second.read().size());
                 first.kill();
@@ -116,14 +125,25 @@ final class GroupFailover {
      */
     private void writeUntil(String what, GroupMember member, Condition condition) throws Exception {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+        writeRound();
         while (!condition.isMet()) {
             member.assertRuns();
             if (System.nanoTime() > end)
                 throw new AssertionError(
                         "Timed out waiting until " + what + "; it said:\n" + member.complaints());
-            writeRound();
+            if (!hasBacklog())
+                writeRound();
             Pause.ms(PAUSE_MS);
         }
+    }
+
+    private boolean hasBacklog() throws IOException {
+        List<ReadRecord> read = new ArrayList<>();
+        for (GroupMember member : members)
+            read.addAll(member.read());
+        Map<Integer, Long> ends = ends(read);
+        return written.entrySet().stream()
+                .anyMatch(each -> each.getValue() - ends.getOrDefault(each.getKey(), 0L) >= MAX_UNREAD);
     }
 
     private void writeRound() throws Exception {

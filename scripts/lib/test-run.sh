@@ -104,8 +104,11 @@ run_linters() {
 lint() {
   cd -- "$root"
   "$JAVA_HOME/bin/javac" -d target/loader scripts/lib/ReusedClassLoader.java
+  # This JVM runs long enough for C2 to pay, if it compiles late and inlines little.
+  local c2="-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=120 -XX:InlineSmallCode=600 -XX:Tier4InvocationThreshold=30000"
+  c2+=" -XX:Tier4MinInvocationThreshold=3000 -XX:Tier4CompileThreshold=60000"
   # Only javac's older interface passes on the option that names the loader.
-  MAVEN_OPTS="-Xbootclasspath/a:target/loader $MAVEN_OPTS" run_maven -Dmaven.compiler.forceLegacyJavacApi "$@"
+  MAVEN_OPTS="-Xbootclasspath/a:target/loader $c2 $MAVEN_OPTS" run_maven -Dmaven.compiler.forceLegacyJavacApi "$@"
 }
 
 await_linters() {

@@ -6,7 +6,7 @@ package io.tidemark.replication.isr;
  * apart. Owned by the shard.
  */
 final class CopySpeed {
-    /** A follower is slow if another one is this many times as fast. */
+    /** A follower is slow if another one would copy the same response this many times as fast. */
     static final int SLOW_FACTOR = 4;
 
     /** A follower asks for more than this only if it copies that much within a few round trips. */
@@ -23,6 +23,9 @@ final class CopySpeed {
     private int sentBytes;
     private float bytes;
     private float ms;
+    private float responses;
+    private long quickestMs = Long.MAX_VALUE;
+    private int quickestBytes;
     private boolean isDistant;
     private boolean isResent;
 
@@ -57,9 +60,15 @@ final class CopySpeed {
     void acknowledged(long fetchOffset, long nowMs) {
         if (sentBytes == 0 || fetchOffset <= sentOffset)
             return;
-        float decay = DECAY * HALVING_MS / (HALVING_MS + nowMs - sentMs);
+        long tookMs = nowMs - sentMs;
+        float decay = DECAY * HALVING_MS / (HALVING_MS + tookMs);
         bytes = bytes * decay + sentBytes;
-        ms = ms * decay + Math.max(1, nowMs - sentMs);
+        ms = ms * decay + Math.max(1, tookMs);
+        responses = responses * decay + 1;
+        if (tookMs < quickestMs && !isResent) {
+            quickestMs = tookMs;
+            quickestBytes = sentBytes;
+        }
         sentBytes = 0;
     }
 
@@ -73,12 +82,26 @@ final class CopySpeed {
     }
 
     /**
+     * A follower that keeps up gets smaller responses than one that lags, and each costs a round trip, which would hide its
+     * speed. So this is {@link #expectedMs} with only one round trip: what the size of the quickest response does not
+     * explain of its time.
+     */
+    private float singleResponseMs(int responseBytes) {
+        if (!isKnown() || quickestBytes == 0)
+            return expectedMs(responseBytes);
+        float roundTripMs = Math.clamp(quickestMs - expectedMs(quickestBytes), 0, ms / responses);
+        return roundTripMs + responseBytes * (ms - responses * roundTripMs) / bytes;
+    }
+
+    /**
      * Returns whether this follower is much slower than another, for a reason other than its distance. The response in
      * flight counts too, since a slow follower of many partitions rarely completes one of each.
      */
     boolean isSlowBeside(CopySpeed other, long nowMs) {
         boolean isOverdue = sentBytes > FollowerLinks.SMALL_RESPONSE_BYTES
-                && outstandingMs(nowMs) > SLOW_FACTOR * other.expectedMs(sentBytes);
-        return !isDistant && (isOverdue || SLOW_FACTOR * bytes * other.ms < other.bytes * ms);
+                && outstandingMs(nowMs) > SLOW_FACTOR * other.singleResponseMs(sentBytes);
+        boolean wasSlow = isKnown()
+                && ms / responses > SLOW_FACTOR * other.singleResponseMs(Math.round(bytes / responses));
+        return !isDistant && (isOverdue || wasSlow);
     }
 }

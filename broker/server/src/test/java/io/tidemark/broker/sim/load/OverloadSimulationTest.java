@@ -48,6 +48,11 @@ class OverloadSimulationTest {
     }
 
     @Test
+    void slowFollowerLeavesAlthoughRoundTripsHideTheSpeedOfTheOther() {
+        new OverloadScenario.SlowFollower().accept(20);
+    }
+
+    @Test
     void distantFollowerOfALightPartitionIsNotSlowBecauseOfOneDelay() {
         new OverloadScenario.Saturation().accept(92);
     }

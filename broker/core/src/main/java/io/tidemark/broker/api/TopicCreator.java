@@ -1,5 +1,6 @@
 package io.tidemark.broker.api;
 
+import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.NodeConfig;
@@ -14,7 +15,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
@@ -58,7 +58,7 @@ public final class TopicCreator {
 
         /** Returns whether another attempt would fail as well. */
         public boolean isRefused() {
-            return isAnswered && !exists() && !(error.exception() instanceof RetriableException);
+            return isAnswered && !exists() && !RetryPolicy.isRetriable(error);
         }
 
         private boolean isShortage() {

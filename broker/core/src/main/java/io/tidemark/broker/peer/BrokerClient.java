@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -32,16 +31,8 @@ import org.jspecify.annotations.Nullable;
  * request follows a failover. Owned by the shard, which also runs the callbacks.
  */
 public final class BrokerClient {
-    private static final RetryPolicy RETRIES = new RetryPolicy(1, 200);
-
     /** How much longer than a leader's own timeout its response is awaited. A request to a fenced broker fails at once. */
     private static final int RESPONSE_MARGIN_MS = 5_000;
-
-    /** The errors that a leader returns only before it appends a batch. */
-    private static final Set<Errors> BEFORE_APPEND = Set.of(Errors.INVALID_RECORD, Errors.INVALID_TIMESTAMP,
-            Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE, Errors.POLICY_VIOLATION,
-            Errors.TOPIC_AUTHORIZATION_FAILED, Errors.NOT_ENOUGH_REPLICAS, Errors.UNKNOWN_TOPIC_ID,
-            Errors.CONCURRENT_TRANSACTIONS, Errors.INVALID_TOPIC_EXCEPTION);
 
     /** Sends a request once, as {@link Peers#send} does, for a caller with connections of another kind. */
     @FunctionalInterface
@@ -157,7 +148,7 @@ public final class BrokerClient {
                                 : Errors.NETWORK_EXCEPTION;
                 long elapsedMs = clock.monotonicMs() - startMs;
                 if (RetryPolicy.isRetriable(error) && limit.permits(error, elapsedMs))
-                    shard.schedule(RETRIES.pauseMs(elapsedMs), this);
+                    shard.schedule(RetryPolicy.AWAITED.pauseMs(elapsedMs), this);
                 else if (!isClosed)
                     callback.accept(error, response);
             }
@@ -211,7 +202,7 @@ public final class BrokerClient {
     /** Only its message tells a disk that has no room from one that has failed during the append. */
     private static boolean isRefusal(PartitionProduceResponse result, int leader) {
         Errors error = Errors.forCode(result.errorCode());
-        return BEFORE_APPEND.contains(error) || (error == Errors.KAFKA_STORAGE_ERROR
+        return RetryPolicy.isBeforeAppend(error) || (error == Errors.KAFKA_STORAGE_ERROR
                 && Stream.of(ProduceResult.diskFull(leader), ProduceResult.backlogFull(leader))
                         .anyMatch(full -> Objects.equals(full.message(), result.errorMessage())));
     }

@@ -4,6 +4,7 @@
  *
  * <pre>
  *   {@link io.tidemark.broker.peer.BrokerClient}   finds the leader or the coordinator, retries, and writes batches
+ *   {@link io.tidemark.broker.peer.RetryPolicy}    says which errors are retried, and after which pause
  *   {@link io.tidemark.broker.peer.BrokerCalls}    sends a request to a broker once, from any thread
  *   {@link io.tidemark.broker.net.link.RequestQueue}   queues the requests of one connection, and times them out
  * </pre>

@@ -7,6 +7,7 @@ import io.tidemark.broker.backup.store.PointCatalog;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.TransferWindow;
 import io.tidemark.broker.mirror.port.MirrorController;
+import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -21,7 +22,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -81,7 +81,7 @@ public record BackupContext(BrokerContext broker, MirrorController controller, O
         Errors error = Errors.forCode((short) response.getErrorCode());
         if (error == Errors.FENCED_LEADER_EPOCH)
             throw new TransientFailure(response.getErrorMessage());
-        if (error.exception() instanceof RetriableException)
+        if (RetryPolicy.isRetriable(error))
             throw new TransientFailure("The controllers have not confirmed a change (" + error
                     + "): check 'tidemark cluster status'.");
         if (error != Errors.NONE)

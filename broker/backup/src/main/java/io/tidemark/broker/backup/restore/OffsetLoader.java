@@ -12,6 +12,7 @@ import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SavedOffsets;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.group.share.ShareGroups;
+import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.image.TopicsImage;
@@ -30,7 +31,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
@@ -163,7 +163,7 @@ final class OffsetLoader {
             Errors error = BackupJob.await(oldest.outcome());
             String message = "Failed to restore the offsets of the group " + oldest.group() + ": " + error
                     + ".";
-            if (error.exception() instanceof RetriableException)
+            if (RetryPolicy.isRetriable(error))
                 throw new TransientFailure(message);
             if (error != Errors.NONE)
                 throw new IOException(message + (error == Errors.NON_EMPTY_GROUP ? " Stop its members." : "")

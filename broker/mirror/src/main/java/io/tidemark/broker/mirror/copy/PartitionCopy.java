@@ -1,5 +1,6 @@
 package io.tidemark.broker.mirror.copy;
 
+import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.record.MirrorBounds;
 import io.tidemark.common.metadata.record.UuidValues;
@@ -14,7 +15,6 @@ import io.tidemark.replication.partition.LeaderMirroring;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -141,7 +141,7 @@ final class PartitionCopy {
 
     void refused(Errors error) {
         if (error == Errors.OFFSET_OUT_OF_RANGE
-                || (error.exception() instanceof RetriableException && error != Errors.CORRUPT_MESSAGE))
+                || (RetryPolicy.isRetriable(error) && error != Errors.CORRUPT_MESSAGE))
             interrupted("The source has answered " + error + ".");
         else
             halt(Halt.refused(error));

@@ -1,5 +1,6 @@
 package io.tidemark.broker.registry.store;
 
+import io.tidemark.broker.peer.FailureStreak;
 import io.tidemark.broker.registry.state.RegistryError;
 import io.tidemark.broker.registry.state.RegistryException;
 import io.tidemark.common.port.Shard;
@@ -19,7 +20,6 @@ final class ReadBarrier {
     static final int TIMEOUT_MS = 3_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadBarrier.class);
-    private static final int RETRY_MS = 50;
 
     private final StoreContext context;
     private final SchemaLoader loader;
@@ -64,6 +64,7 @@ final class ReadBarrier {
 
         private final CompletableFuture<LoadedImage> result;
         private final Shard.Timer timer = context.shard().schedule(TIMEOUT_MS, this::timedOut);
+        private final FailureStreak failures = new FailureStreak();
         private SchemaLog.@Nullable Place end;
         private @Nullable String problem = "The leader of " + SchemaTopic.NAME + " does not respond.";
 
@@ -80,7 +81,7 @@ final class ReadBarrier {
                 check();
             }, failure -> {
                 problem = failure.getMessage();
-                context.shard().schedule(RETRY_MS, this::ask);
+                context.retry(failures, this::ask);
             });
         }
 

@@ -190,10 +190,10 @@ public final class ReplicatedSchemaLog implements SchemaLog {
     private static Appended outcome(SchemaLeader leader, Errors error) {
         if (error == Errors.NONE)
             return Appended.COMMITTED;
-        if (error == AppendCondition.NOT_MET || error == Errors.NOT_ENOUGH_REPLICAS)
+        if (error == AppendCondition.NOT_MET)
             return Appended.REFUSED;
         if (RetryPolicy.isRetriable(error))
-            return Appended.UNKNOWN;
+            return RetryPolicy.isBeforeAppend(error) ? Appended.REFUSED : Appended.UNKNOWN;
         throw leader.failure(error);
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.broker.registry.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.broker.peer.FailureStreak;
 import io.tidemark.broker.registry.state.RegistryError;
 import io.tidemark.broker.registry.state.RegistryException;
 import io.tidemark.broker.registry.state.RegistryImage;
@@ -8,7 +9,6 @@ import io.tidemark.broker.registry.state.RegistryJson;
 import io.tidemark.broker.registry.state.RegistryRecord;
 import io.tidemark.broker.registry.state.SubjectVersion;
 import io.tidemark.common.budget.MemoryAccount;
-import io.tidemark.common.task.Backoff;
 import io.tidemark.common.text.Printable;
 import io.tidemark.replication.record.RecordBatch;
 import io.tidemark.replication.record.RecordInput;
@@ -29,8 +29,6 @@ import org.slf4j.LoggerFactory;
 final class SchemaLoader {
 
     private static final Logger LOG = LoggerFactory.getLogger(SchemaLoader.class);
-    private static final int FIRST_RETRY_MS = 5;
-    private static final int MAX_RETRY_MS = 200;
     private static final int RELOAD_DELAY_MS = 5_000;
     private static final int MAX_LOGGED = 100;
     private static final int MAX_PROBLEM_CHARS = 500;
@@ -39,7 +37,7 @@ final class SchemaLoader {
     private final Runnable onLoaded;
     private final AtomicLong invalidRecords = new AtomicLong();
     private final MemoryAccount memory;
-    private final Backoff backoff;
+    private final FailureStreak failures = new FailureStreak();
     private RegistryImage image = RegistryImage.EMPTY;
     private long loadStartMs;
     private volatile @Nullable LoadedImage loaded;
@@ -50,7 +48,6 @@ final class SchemaLoader {
         this.context = context;
         this.onLoaded = onLoaded;
         memory = new MemoryAccount(context.budget());
-        backoff = new Backoff(context.randomness(), FIRST_RETRY_MS, MAX_RETRY_MS);
     }
 
     /** Returns the newest image; null until the log has been read to its end. Safe on any thread. */
@@ -70,12 +67,11 @@ final class SchemaLoader {
     }
 
     void follow() {
-        context.await(context.log().next(), this::replay,
-                _ -> context.shard().schedule(backoff.nextMs(), this::follow));
+        context.await(context.log().next(), this::replay, _ -> context.retry(failures, this::follow));
     }
 
     private void replay(SchemaLog.Chunk chunk) {
-        backoff.reset();
+        failures.succeeded();
         if (chunk.isFirst()) {
             loaded = null;
             isTooLarge = false;

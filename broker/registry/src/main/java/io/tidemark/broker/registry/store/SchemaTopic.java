@@ -1,6 +1,7 @@
 package io.tidemark.broker.registry.store;
 
 import io.tidemark.broker.api.TopicCreator;
+import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.common.config.InternalTopics;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
@@ -97,8 +97,7 @@ record SchemaTopic(BrokerContext context) {
     }
 
     private static boolean isMissing(Errors validation) {
-        return validation != Errors.TOPIC_ALREADY_EXISTS
-                && !(validation.exception() instanceof RetriableException);
+        return validation != Errors.TOPIC_ALREADY_EXISTS && !RetryPolicy.isRetriable(validation);
     }
 
     CompletableFuture<TopicCreator.Result> create() {

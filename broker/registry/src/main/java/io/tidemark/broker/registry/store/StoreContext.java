@@ -1,5 +1,7 @@
 package io.tidemark.broker.registry.store;
 
+import io.tidemark.broker.peer.FailureStreak;
+import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.broker.registry.state.RegistryException;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.port.Clock;
@@ -29,5 +31,10 @@ public record StoreContext(SchemaLog log, IdFloor floor, Shard shard, Executor p
             else
                 failed.accept(RegistryException.unwrap(failure));
         }));
+    }
+
+    /** Repeats a request to the log that has failed. */
+    void retry(FailureStreak failures, Runnable request) {
+        shard.schedule(RetryPolicy.AWAITED.pauseMs(failures.failed(clock.monotonicMs())), request);
     }
 }

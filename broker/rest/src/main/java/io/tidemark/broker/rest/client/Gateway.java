@@ -38,8 +38,6 @@ public record Gateway(int nodeId, Shard loop, Executor workers, Clock clock, Use
     /** For how long a request is repeated that has failed for the moment, as during a change of leader. */
     public static final int RETRY_TIMEOUT_MS = 10_000;
 
-    /** Each retry also asks for the leaders, so even the first one waits. */
-    public static final RetryPolicy RETRIES = new RetryPolicy(100, 200);
     /** A call is refused if a quota would delay it for longer. */
     public static final int MAX_QUOTA_DELAY_MS = 1_000;
     private static final short METADATA_VERSION = 12;
@@ -91,13 +89,6 @@ public record Gateway(int nodeId, Shard loop, Executor workers, Clock clock, Use
                 .thenApply(response -> TopicRoute.of(query, response))));
     }
 
-    /** Waits before a retry, which then looks up the leaders again. The first attempt was at {@code startMs}. */
-    private CompletableFuture<Void> backOff(TopicQuery query, RestError error, long startMs) {
-        metrics.countRetry();
-        return pause(Math.max(RETRIES.pauseMs(nowMs() - startMs), error.retryAfterMs()))
-                .thenRunAsync(() -> routes.forget(query), loop);
-    }
-
     /** Runs an action on the event loop with the leaders of a topic, and again after a temporary error. */
     public <T> CompletableFuture<T> retrying(TopicQuery query,
             Function<TopicRoute, CompletableFuture<T>> action) {
@@ -108,11 +99,14 @@ public record Gateway(int nodeId, Shard loop, Executor workers, Clock clock, Use
             Function<TopicRoute, CompletableFuture<T>> action, long startMs) {
         return onLoop(() -> route(query).thenCompose(action)).exceptionallyCompose(failure -> {
             RestError error = RestError.of(failure);
-            return error.isTemporary() && error.retryAfterMs() <= MAX_QUOTA_DELAY_MS
-                    && nowMs() - startMs < RETRY_TIMEOUT_MS
-                            ? backOff(query, error, startMs)
-                                    .thenCompose(_ -> retrying(query, action, startMs))
-                            : failedFuture(error);
+            long failingMs = nowMs() - startMs;
+            if (!error.isTemporary() || error.retryAfterMs() > MAX_QUOTA_DELAY_MS
+                    || failingMs >= RETRY_TIMEOUT_MS)
+                return failedFuture(error);
+            metrics.countRetry();
+            return pause(Math.max(RetryPolicy.AWAITED.pauseMs(failingMs), error.retryAfterMs()))
+                    .thenRunAsync(() -> routes.forget(query), loop)
+                    .thenCompose(_ -> retrying(query, action, startMs));
         });
     }
 }

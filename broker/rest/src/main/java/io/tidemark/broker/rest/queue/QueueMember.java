@@ -2,6 +2,8 @@ package io.tidemark.broker.rest.queue;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.tidemark.broker.peer.FailureStreak;
+import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.common.port.Shard;
@@ -29,9 +31,7 @@ final class QueueMember {
     private static final int IDLE_MS = 60_000;
     /** The first member of a cluster waits until two internal topics are created. */
     private static final int JOIN_TIMEOUT_MS = 20_000;
-    private static final int MIN_PAUSE_MS = 20;
-    private static final int MAX_JOIN_PAUSE_MS = 250;
-    private static final int MAX_PAUSE_MS = 5_000;
+    private static final int MAX_HEARTBEAT_INTERVAL_MS = 5_000;
     private static final short FIND_COORDINATOR_VERSION = 3;
     private static final short HEARTBEAT_VERSION = 1;
     private static final int JOINING = 0;
@@ -44,12 +44,12 @@ final class QueueMember {
     private final String id;
     private final Consumer<QueueMember> whenEnded;
     private final CompletableFuture<QueueMember> joined = new CompletableFuture<>();
+    private final FailureStreak failures = new FailureStreak();
     /** The latest user whose rights a broker has confirmed, or else the one who has asked first. */
     private Delegation user;
     private long endMs;
     private int epoch = JOINING;
     private int coordinator = UNKNOWN;
-    private int pauseMs = MIN_PAUSE_MS;
     private boolean needsState = true;
     private long subscribedMs;
     /** The timer of the next heartbeat while nothing is to be done; otherwise null. */
@@ -129,8 +129,8 @@ final class QueueMember {
         RestError.check(response.errorCode(), response.errorMessage());
         epoch = response.memberEpoch();
         if (!hasSubscribed) {
-            pauseMs = MIN_PAUSE_MS;
-            rest = gateway.loop().schedule(Math.min(response.heartbeatIntervalMs(), MAX_PAUSE_MS),
+            failures.succeeded();
+            rest = gateway.loop().schedule(Math.min(response.heartbeatIntervalMs(), MAX_HEARTBEAT_INTERVAL_MS),
                     this::heartbeat);
         } else if (response.assignment() == null || response.assignment().topicPartitions().isEmpty()) {
             retry();
@@ -146,7 +146,8 @@ final class QueueMember {
 
     /** After any other error than a temporary one, the next call joins as a new member. */
     private @Nullable Void onFailure(RestError error) {
-        if (error.isTemporary() && (joined.isDone() || gateway.nowMs() + MAX_JOIN_PAUSE_MS < endMs)) {
+        if (error.isTemporary()
+                && (joined.isDone() || gateway.nowMs() + RetryPolicy.AWAITED.maxPauseMs() < endMs)) {
             coordinator = UNKNOWN;
             retry();
         } else {
@@ -156,8 +157,8 @@ final class QueueMember {
     }
 
     private void retry() {
-        gateway.loop().schedule(pauseMs, this::heartbeat);
-        pauseMs = Math.min(2 * pauseMs, joined.isDone() ? MAX_PAUSE_MS : MAX_JOIN_PAUSE_MS);
+        RetryPolicy policy = joined.isDone() ? RetryPolicy.BACKGROUND : RetryPolicy.AWAITED;
+        gateway.loop().schedule(policy.pauseMs(failures.failed(gateway.nowMs())), this::heartbeat);
     }
 
     /** Leaves the group; if that fails, the coordinator's session timeout does it. */

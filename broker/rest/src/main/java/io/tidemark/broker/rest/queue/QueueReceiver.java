@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.tidemark.broker.net.link.RequestQueue;
+import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.broker.rest.call.RestError;
 import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.rest.client.TopicQuery;
@@ -223,7 +224,6 @@ final class QueueReceiver {
     private final class LeaderSession {
         private static final short VERSION = 2;
         private static final int WATCH_MS = 5_000;
-        private static final int PAUSE_MS = 250;
 
         /**
          * For this long a leader may miss the records that it must first read from a disk, or decode for their keys.
@@ -369,7 +369,7 @@ final class QueueReceiver {
         private void pause(RestError error) {
             gateway.metrics().countRetry();
             gateway.routes().forget(topic);
-            gateway.loop().schedule(Math.max(PAUSE_MS, error.retryAfterMs()),
+            gateway.loop().schedule(Math.max(RetryPolicy.AWAITED.maxPauseMs(), error.retryAfterMs()),
                     () -> enter(SessionState.READY));
             enter(SessionState.PAUSED);
         }

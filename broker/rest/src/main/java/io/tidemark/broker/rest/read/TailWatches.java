@@ -1,5 +1,6 @@
 package io.tidemark.broker.rest.read;
 
+import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.broker.rest.client.Gateway;
 import io.tidemark.broker.rest.client.TopicRoute;
 import io.tidemark.common.status.Delegation;
@@ -35,7 +36,7 @@ final class TailWatches {
             watch = new TailWatch(reader.topic().user(),
                     gateway.onLoop(() -> reader.fetch(route, offsets, ReadOptions.MAX_BYTES, WAIT_MS))
                             .thenApply(Optional::of)
-                            .exceptionallyCompose(_ -> gateway.pause(Gateway.RETRIES.minPauseMs())
+                            .exceptionallyCompose(_ -> gateway.pause(RetryPolicy.BACKGROUND.pauseMs(0))
                                     .thenApply(_ -> Optional.empty()))
                             .whenCompleteAsync((_, _) -> watches.remove(position), gateway.loop()));
             watches.put(position, watch);

@@ -3,7 +3,9 @@ package io.tidemark.broker.share.deadletter;
 import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.peer.BrokerClient;
 import io.tidemark.broker.peer.BrokerClient.WriteOutcome;
+import io.tidemark.broker.peer.FailureStreak;
 import io.tidemark.broker.peer.Peers;
+import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.broker.replica.LocalLeader;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
@@ -15,7 +17,6 @@ import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
-import io.tidemark.common.task.Backoff;
 import io.tidemark.common.task.LogLimiter;
 import io.tidemark.replication.cold.ColdReader;
 import io.tidemark.replication.fetch.LogScanner;
@@ -196,15 +197,11 @@ public final class DeadLetterWriter implements DeadLetters {
         /** The maximum number of letters in a batch. */
         static final int MAX_LETTERS = 1_000;
 
-        /** The pauses after failures double from the first to the second. */
-        static final int MIN_PAUSE_MS = 20;
-        static final int MAX_PAUSE_MS = 5_000;
-
         /** The pause for letters whose records cannot be read now; the queue goes on without them. */
         private static final int UNREADABLE_PAUSE_MS = 500;
 
-        /** Warns of failures from this pause on: a change of leaders takes less. */
-        private static final int LONG_PAUSE_MS = 1_000;
+        /** Warns of failures that have lasted this long: a change of leaders takes less. */
+        private static final int LONG_FAILURE_MS = 1_250;
 
         /** The number of pending letters that are looked at in one task of the shard. */
         private static final int SLICE = 256;
@@ -219,9 +216,9 @@ public final class DeadLetterWriter implements DeadLetters {
 
         private final TopicIdPartition partition;
         private final Deque<PendingLetters> waiting = new ArrayDeque<>();
+        private final FailureStreak failures = new FailureStreak();
         private boolean isActive;
         private int maxLetters = MAX_LETTERS;
-        private int pauseMs = MIN_PAUSE_MS;
 
         /** What the batch that is being built has of the budget. */
         private long reservedBytes;
@@ -390,7 +387,7 @@ public final class DeadLetterWriter implements DeadLetters {
         }
 
         private void written(LetterBatch batch) {
-            pauseMs = MIN_PAUSE_MS;
+            failures.succeeded();
             maxLetters = Math.min(MAX_LETTERS, 2 * maxLetters);
             for (LetterBatch.Part each : batch.parts()) {
                 counts.written(each.letters().groupId(), each.count());
@@ -417,15 +414,15 @@ public final class DeadLetterWriter implements DeadLetters {
 
         private void failed(LetterBatch batch, WriteOutcome result) {
             countFailure(batch);
-            if (pauseMs >= LONG_PAUSE_MS) {
+            long failingMs = failures.failed(clock.monotonicMs());
+            if (failingMs >= LONG_FAILURE_MS) {
                 String why = "%s is not accepting records: %s. %s".formatted(partition.topicPartition(),
                         describe(result), remedy(result.error()));
                 warn("Share groups are waiting for their dead-letter topic", why);
                 batch.parts().forEach(each -> setObstacle(each.letters(), why));
             }
             putBack(batch);
-            shard.schedule(pauseMs, this::begin);
-            pauseMs = Backoff.doubledMs(pauseMs, MAX_PAUSE_MS, 1);
+            shard.schedule(RetryPolicy.BACKGROUND.pauseMs(failingMs), this::begin);
         }
 
         /** The reason against a record says more than the message about its batch. */

@@ -7,6 +7,7 @@ import static io.tidemark.broker.share.deadletter.DeadLetterFixture.SELF;
 import static io.tidemark.broker.share.deadletter.DeadLetterFixture.SOURCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.peer.RetryPolicy;
 import io.tidemark.broker.share.deadletter.DeadLetterWriter.LetterQueue;
 import io.tidemark.sim.LevelCost;
 import io.tidemark.sim.LoggedLines;
@@ -103,7 +104,7 @@ class LetterRetriesTest {
         fixture.passMs(1);
         fixture.reject(0, 3, 3);
         assertThat(respond(error)).isEqualTo(range(0, 2));
-        fixture.passMs(LetterQueue.MIN_PAUSE_MS + 1);
+        fixture.passMs(RetryPolicy.BACKGROUND.pauseMs(0) + 1);
         assertThat(respond(Errors.NONE)).isEqualTo(range(0, 3));
         fixture.passMs(1);
         assertThat(fixture.done()).isEqualTo(2);

@@ -263,7 +263,7 @@ final class ShardTransactionVerifier {
     /** Markers reach the partitions within a few milliseconds; the next transaction should not wait longer. */
     private long pauseMs(Errors result, long waitedMs) {
         return result == Errors.CONCURRENT_TRANSACTIONS
-                ? new RetryPolicy(1, retryBackoff.pauseMs()).pauseMs(waitedMs)
+                ? Math.min(retryBackoff.pauseMs(), RetryPolicy.AWAITED.pauseMs(waitedMs))
                 : Math.max(retryBackoff.pauseMs(), waitedMs / PAUSE_PART);
     }
 

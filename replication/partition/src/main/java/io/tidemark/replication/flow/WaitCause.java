@@ -1,6 +1,6 @@
 package io.tidemark.replication.flow;
 
-/** Why a write waits before its append. */
+/** Why a write waits for room at the disk or the followers. */
 public enum WaitCause {
     /** The replication window is full. */
     REPLICATION,

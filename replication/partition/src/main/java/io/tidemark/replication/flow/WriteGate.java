@@ -43,8 +43,13 @@ public final class WriteGate {
         window = new ReplicationWindow(shared, replica::isAwaitingTransfers);
     }
 
-    /** Returns whether a write may be appended now. Otherwise it is held, and later proceeds or is dropped. */
+    /** Returns whether a write may be appended now. Otherwise it proceeds later, or is dropped. */
     public boolean admit(IncomingWrite write) {
+        // The client may have given up during an earlier wait: for a stuck shard, the log or another thread.
+        if (write.isAbandoned()) {
+            write.drop();
+            return false;
+        }
         if (write.heldMs() > 0) {
             held.countEarlierWait(write, shared.nowMs());
             shared.markSaturated();

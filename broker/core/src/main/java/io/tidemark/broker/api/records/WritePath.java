@@ -79,11 +79,6 @@ final class WritePath {
     }
 
     private boolean findReplica(ClientWrite write) {
-        // The client may have given up while the batch waited for a stuck shard, or for its log.
-        if (write.isAbandoned()) {
-            write.append().refuse(Errors.REQUEST_TIMED_OUT, null);
-            return false;
-        }
         PartitionLookup lookup = replicas.find(write.append().openTarget());
         switch (lookup) {
             case PartitionLookup.Hosted(Partition partition) -> write.arrivedAt(partition);

@@ -181,7 +181,7 @@ class ParallelChecksTest {
     }
 
     @Test
-    void frameOutlivesItsConnectionUntilItIsRead() throws Exception {
+    void frameOutlivesItsConnectionUntilItIsReadAndIsNotAppended() throws Exception {
         Runnable reading = handOver(T0);
         client.close();
         client = broker.connect();
@@ -191,5 +191,7 @@ class ParallelChecksTest {
 
         reading.run();
         Waits.until("the frame is freed", () -> broker.requestBytes() == 0);
+        send(0, Compression.NONE, T0);
+        assertThat(receive().baseOffset()).as("the offset of the client's retry").isZero();
     }
 }

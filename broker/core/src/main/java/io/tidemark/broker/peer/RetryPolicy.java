@@ -5,9 +5,9 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Whether and when a request is sent again. Most failures pass within milliseconds, as when a transaction still ends, but a
- * failover takes seconds. So a pause is half the time for which the request has been failing, within bounds that depend on
- * whether anybody waits for it. The caller decides only when to give up.
+ * Whether and when a request is sent again. Most failures pass within milliseconds, as when a transaction still ends,
+ * but a failover takes seconds. So a pause is half the time for which the request has been failing, within bounds that
+ * depend on whether anybody waits for it. The caller decides only when to give up.
  */
 public enum RetryPolicy {
     /** A client waits for the result. */
@@ -33,7 +33,9 @@ public enum RetryPolicy {
         return error.exception() instanceof RetriableException;
     }
 
-    /** Returns whether a leader returns this error only before it appends a batch, so that a retry stores no duplicate. */
+    /**
+     * Returns whether a leader returns this error only before it appends a batch, so that a retry stores no duplicate.
+     */
     public static boolean isBeforeAppend(Errors error) {
         return BEFORE_APPEND.contains(error);
     }

@@ -1,6 +1,9 @@
 package io.tidemark.replication.flow;
 
-/** A client's batch that is not appended yet. Unless it passes at once, either {@link #proceed} or {@link #drop} is called, once, on the shard. */
+/**
+ * A client's batch that is not appended yet. Unless it passes at once, either {@link #proceed} or {@link #drop} is
+ * called, once, on the shard.
+ */
 public interface IncomingWrite {
     int bytes();
 

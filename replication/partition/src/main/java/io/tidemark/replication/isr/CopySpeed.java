@@ -82,9 +82,9 @@ final class CopySpeed {
     }
 
     /**
-     * A follower that keeps up gets smaller responses than one that lags, and each costs a round trip, which would hide its
-     * speed. So this is {@link #expectedMs} with only one round trip: what the size of the quickest response does not
-     * explain of its time.
+     * A follower that keeps up gets smaller responses than one that lags, and each costs a round trip, which would
+     * hide its speed. So this is {@link #expectedMs} with only one round trip: what the size of the quickest response
+     * does not explain of its time.
      */
     private float singleResponseMs(int responseBytes) {
         if (!isKnown() || quickestBytes == 0)

@@ -14,13 +14,13 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes of a shard that are not ready for the gate: they wait for their log, or for the result of another thread. The
- * gate cannot hold them. It belongs to an open log, it would stop the other producers of their connection, and at a
- * deadline it would free memory that the other thread still reads.
+ * The writes of a shard that are not ready for the gate: they wait for their log, or for the result of another thread.
+ * The gate cannot hold them. It belongs to an open log, it would stop the other producers of their connection, and at
+ * a deadline it would free memory that the other thread still reads.
  *
- * <p>The writes of one producer and partition form a line. Their waits overlap, but they continue in the order of their
- * arrival, and a write keeps its place if it must wait again. Each {@code await} method returns whether the write may go
- * on at once. The memory for requests bounds the lines. Owned by the shard.
+ * <p>The writes of one producer and partition form a line. Their waits overlap, but they continue in the order of
+ * their arrival, and a write keeps its place if it must wait again. Each {@code await} method returns whether the
+ * write may go on at once. The memory for requests bounds the lines. Owned by the shard.
  */
 final class WaitingWrites {
     /** A line with this many writes is full. */

@@ -27,7 +27,9 @@ final class SchemaWriter {
     private static final int MAX_BATCH_CHANGES = 100;
     /** A batch of several changes stays below this size. */
     private static final int MAX_BATCH_BYTES = 256 << 10;
-    /** Nodes that race for the end of the log pause at random. The pause stays short, or the loser would keep losing. */
+    /**
+     * Nodes that race for the end of the log pause at random. The pause stays short, or the loser would keep losing.
+     */
     private static final int MAX_RETRY_MS = 16;
     /** The node nearest to the leader would win every race, so one that has had work for this long pauses. */
     private static final int MAX_BUSY_MS = 500;

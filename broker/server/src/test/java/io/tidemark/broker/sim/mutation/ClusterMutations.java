@@ -213,7 +213,7 @@ public final class ClusterMutations {
                     SeedRunner.OfTransactions.class, 2, TRANSACTIONS + "TransactionCompletion",
                     "step.newest().open().keySet().forEach(id -> sendMarkers(id, step));", ""),
             new Mutation("a write is verified by a response from before the end of its transaction",
-                    SeedRunner.OfTransactions.class, 1429,
+                    SeedRunner.OfTransactions.class, 1473,
                     "io.tidemark.broker.transaction.partition.ShardTransactionVerifier",
                     "if (pending.isOvertaken || pending.leaderEpoch", "if (pending.leaderEpoch"),
             new Mutation("a late EndTxn ends the next transaction", SeedRunner.OfTransactions.class, 9,

@@ -16,6 +16,7 @@ public final class ReplicaFetching {
     private final Partition replica;
     private final LogJobs jobs;
     private final TieredRestart tieredRestart;
+    private final LossReporting losses;
 
     ReplicaFetching(Partition replica, LocalReplica local, ReplicaTraffic traffic, LogJobs jobs,
             TieredRestart tieredRestart) {
@@ -24,6 +25,7 @@ public final class ReplicaFetching {
         this.replica = replica;
         this.jobs = jobs;
         this.tieredRestart = tieredRestart;
+        losses = new LossReporting(local);
     }
 
     /**
@@ -84,7 +86,12 @@ public final class ReplicaFetching {
         if (replica.role() instanceof Follower follower)
             local.chargeDisk(follower.diskWriter(), response.records().remaining() / 2);
         return replica.serve(now -> now instanceof Follower follower && !jobs.isLogHeld()
-                && step(follower, follower.fetched(position, response)), _ -> false);
+                && apply(follower, position, response), _ -> false);
+    }
+
+    private boolean apply(Follower follower, FetchPosition position, LeaderResponse response) {
+        losses.onResponse(position, response);
+        return step(follower, follower.fetched(position, response));
     }
 
     private boolean step(Follower follower, FollowerStep step) {
@@ -94,7 +101,7 @@ public final class ReplicaFetching {
             }
             case FollowerStep.Write _ -> replica.joinTurn();
             case FollowerStep.TruncateTo(long offset) -> {
-                LossReporting.onTruncation(local, follower.registration(), offset);
+                losses.onTruncation(follower.registration(), offset);
                 replica.settle();
                 jobs.truncateTo(offset, replica::applyNewest);
             }

@@ -191,11 +191,34 @@ class LossReportingTest {
 
     @Test
     void aCompactedLogIsTruncatedBelowItsHighWatermarkWithoutALoss() {
+        truncateCompactedLogTo(1);
+        assertThat(reported()).isEmpty();
+
+        receive(new LeaderResponse(Errors.NONE, 0, 0, null, ByteBuffer.allocate(0)));
+        copy(RECORDS, RECORDS + 1);
+        assertThat(it.log.logEndOffset()).isEqualTo(RECORDS + 1);
+        assertThat(reported()).isEmpty();
+    }
+
+    @Test
+    void aCompactedLogHasLostRecordsIfItsLeaderHasOthersAtTheirOffsets() {
+        truncateCompactedLogTo(1);
+        copy(1, 1);
+        assertThat(reported()).containsExactly("LOST ELECTION 1 4");
+    }
+
+    @Test
+    void aCompactedLogHasLostRecordsIfItsLeadersLogEndsBeforeThem() {
+        truncateCompactedLogTo(1);
+        receive(new LeaderResponse(Errors.NONE, 1, 0, null, ByteBuffer.allocate(0)));
+        assertThat(reported()).containsExactly("LOST ELECTION 1 4");
+    }
+
+    private void truncateCompactedLogTo(long offset) {
         committed(SYNCED);
         it.run(() -> it.partition.reconfigure(SYNCED.with(new Compaction(true, 0.5, 0, Long.MAX_VALUE, 1))));
         it.assign(2, 2, 2);
-        truncateTo(1);
-        assertThat(reported()).isEmpty();
+        truncateTo(offset);
     }
 
     /** Starts with a follower of a registered broker whose checkpoints show all its records as committed. */

@@ -116,6 +116,14 @@ public final class SimulatedDisk implements Disk {
         processCrash();
     }
 
+    /** Returns a snapshot of the volume: a disk with what is durable now, in a later boot of the machine. */
+    public synchronized SimulatedDisk snapshot(long seed) {
+        SimulatedDisk copy = new SimulatedDisk(seed, pageBytes).withClock(clock);
+        copy.names.copyDurable(names);
+        copy.boots = boots + 1;
+        return copy;
+    }
+
     /** Whether the disk has crashed; each operation fails until {@link #restart}. */
     public synchronized boolean isCrashed() {
         return crashed;

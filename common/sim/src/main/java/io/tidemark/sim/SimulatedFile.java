@@ -52,6 +52,17 @@ final class SimulatedFile implements SimulatedInode {
         this.modifiedMs = modifiedMs;
     }
 
+    /** Returns a file with the durable content of this one. */
+    SimulatedFile durableCopy() {
+        SimulatedFile copy = new SimulatedFile(pageBytes, modifiedMs);
+        copy.current = Arrays.copyOf(durable, durableSize);
+        copy.durable = copy.current.clone();
+        copy.size = durableSize;
+        copy.durableSize = durableSize;
+        copy.resetTracking();
+        return copy;
+    }
+
     long modifiedMs() {
         return modifiedMs;
     }

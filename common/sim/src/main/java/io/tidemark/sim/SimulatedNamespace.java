@@ -88,6 +88,20 @@ final class SimulatedNamespace {
         return new Name(directory(parent), last.toString());
     }
 
+    /** Fills this empty tree with copies of what is durable in another. */
+    void copyDurable(SimulatedNamespace from) {
+        copyDurable(from.root, root);
+    }
+
+    private static SimulatedDirectory copyDurable(SimulatedDirectory from, SimulatedDirectory to) {
+        from.durableNames.forEach((name, inode) -> to.names.put(name, switch (inode) {
+            case SimulatedFile file -> file.durableCopy();
+            case SimulatedDirectory directory -> copyDurable(directory, new SimulatedDirectory());
+        }));
+        to.durableNames.putAll(to.names);
+        return to;
+    }
+
     /** Applies one atomic change. */
     void change(Binding... bindings) {
         for (Binding binding : bindings)

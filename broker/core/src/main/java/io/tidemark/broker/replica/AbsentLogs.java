@@ -29,7 +29,7 @@ final class AbsentLogs {
      */
     static void addToLost(LogStore store, ClusterImage image, int brokerId) {
         boolean isListed = store.listsItsLogs();
-        boolean hasAllWrites = store.directories().stream().allMatch(each -> each.previousBrokerEpoch() >= 0);
+        boolean hasAllWrites = store.hasAllWrites();
         List<TopicPartition> absent = new ArrayList<>();
         for (TopicImage topic : image.topics().all()) {
             for (int number = 0; number < topic.partitions().size(); number++) {

@@ -11,15 +11,18 @@ import io.tidemark.replication.checkpoint.LeaderEpochs;
 import io.tidemark.replication.log.PartitionLog;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the active controller where this broker's logs end, for the partitions without an ISR of which it is no eligible
- * leader replica, so that it can elect the longest one. Owned by the shard that applies the metadata.
+ * leader replica, so that it can elect the longest one. After a power failure it reports its eligible replicas too,
+ * since its disk may be an older snapshot. Owned by the shard that applies the metadata.
  */
 public final class LogEndReporter {
     /** The maximal number of partitions in a heartbeat; the next one continues with the others. */
@@ -36,25 +39,39 @@ public final class LogEndReporter {
     private final ReplicaHost host;
     private final SequencedMap<TopicIdPartition, Wanted> wanted = new LinkedHashMap<>();
 
+    /** The replicas that are eligible leaders, while {@link #mayBeOutdated}. */
+    private final Set<TopicIdPartition> eligible = new HashSet<>();
+
+    /** Ends when no replica is eligible any more: one becomes so again only by being in sync in this process. */
+    private boolean mayBeOutdated;
+
     public LogEndReporter(int brokerId, Shard shard, ReplicaHost host) {
         this.brokerId = brokerId;
         this.shard = shard;
         this.host = host;
+        mayBeOutdated = host.mayHaveLostPower();
     }
 
     /** Applies a metadata delta, after the host has. */
     public void onDelta(ClusterDelta delta) {
         for (TopicDelta topic : delta.topics().values()) {
-            if (topic.isDeleted())
+            if (topic.isDeleted()) {
                 wanted.keySet().removeIf(each -> each.topicId().equals(topic.id()));
+                eligible.removeIf(each -> each.topicId().equals(topic.id()));
+            }
             topic.changedPartitions().forEach(number -> onPartition(topic, number));
         }
     }
 
     private void onPartition(TopicDelta topic, int number) {
         PartitionImage now = topic.after(number);
-        if (now != null && now.isr().isEmpty() && !now.eligibleLeaderReplicas().contains(brokerId)
-                && now.replicas().contains(brokerId)) {
+        boolean isEligible = now != null && now.eligibleLeaderReplicas().contains(brokerId);
+        if (isEligible && mayBeOutdated)
+            eligible.add(new TopicIdPartition(topic.id(), number, topic.name()));
+        else if (!eligible.isEmpty())
+            eligible.remove(new TopicIdPartition(topic.id(), number, topic.name()));
+        if (now != null && now.isr().isEmpty() && now.replicas().contains(brokerId)
+                && (!isEligible || (mayBeOutdated && now.replicas().size() > 1))) {
             TopicIdPartition partition = new TopicIdPartition(topic.id(), number, topic.name());
             wanted.put(partition, new Wanted(now.leaderEpoch(), null));
             read(partition, now.leaderEpoch());
@@ -65,7 +82,9 @@ public final class LogEndReporter {
 
     /** Returns the report for the next heartbeat, and asks again for the logs that were not open yet. */
     public LogEndReport report() {
-        LogEndReport.Builder report = LogEndReport.newBuilder();
+        if (eligible.isEmpty() && host.isImageCurrent())
+            mayBeOutdated = false;
+        LogEndReport.Builder report = LogEndReport.newBuilder().setMayBeOutdated(mayBeOutdated);
         for (int left = Math.min(wanted.size(), MAX_PARTITIONS); left > 0; left--) {
             Map.Entry<TopicIdPartition, Wanted> next = wanted.firstEntry();
             wanted.putLast(next.getKey(), next.getValue());
@@ -89,11 +108,15 @@ public final class LogEndReporter {
         });
     }
 
-    /** Returns whether the replica has taken that epoch: then it neither appends nor truncates. */
+    /**
+     * Returns whether the replica has taken that epoch, so that it neither appends nor truncates, and has flushed its
+     * log. If it were elected for records that are not on its disk, it would stay eligible after losing them.
+     */
     private static boolean isAtRest(Partition replica, int leaderEpoch) {
         PartitionRegistration known = replica.registration();
         return known != null && !known.hasLeader() && known.leaderEpoch() == leaderEpoch
-                && !replica.isLogHeld() && !replica.log().isOffline();
+                && !replica.isLogHeld() && !replica.log().isOffline()
+                && replica.log().safeOffset() == replica.log().logEndOffset();
     }
 
     private static LogEnd endOf(TopicIdPartition partition, int leaderEpoch, PartitionLog log) {
@@ -101,6 +124,7 @@ public final class LogEndReporter {
                 .setTopicIdHigh(partition.topicId().getMostSignificantBits())
                 .setTopicIdLow(partition.topicId().getLeastSignificantBits())
                 .setPartition(partition.partition()).setLeaderEpoch(leaderEpoch)
+                .setStartOffset(log.logStartOffset())
                 .setEndOffset(log.logEndOffset()).setHighWatermark(log.highWatermark());
         LeaderEpochs epochs = log.copyOfEpochs();
         long next = end.getEndOffset();

@@ -226,7 +226,13 @@ public final class ReplicaHost {
             applyImage();
     }
 
-    private boolean isImageCurrent() {
+    /** Returns whether the machine may have lost power before this process started. */
+    boolean mayHaveLostPower() {
+        return !dependencies.store().hasAllWrites();
+    }
+
+    /** Returns whether the image has the registration of this process. */
+    boolean isImageCurrent() {
         return ownEpoch >= 0 && dependencies.cache().ownBrokerEpoch() == ownEpoch;
     }
 

@@ -438,6 +438,12 @@ public final class ClusterBroker {
         disk = newDisk();
     }
 
+    /** Takes a snapshot of the volume, and returns the action that puts it back while the machine is off. */
+    Runnable takeSnapshot() {
+        SimulatedDisk snapshot = disk.snapshot(random.nextLong());
+        return () -> disk = snapshot;
+    }
+
     private void gone() {
         Incarnation ended = life;
         life = null;

@@ -48,6 +48,11 @@ class ClusterSimulationTest {
     }
 
     @Test
+    void aVolumeThatIsRestoredFromASnapshotAfterABlackoutLosesNothing() {
+        Seeds.forEach(10, 1_000, new SeedRunner.OfRestoredSnapshot()::accept);
+    }
+
+    @Test
     void sameSeedGivesSameHistory() {
         ClusterWorld one = new ClusterWorld(1, 3);
         one.run();

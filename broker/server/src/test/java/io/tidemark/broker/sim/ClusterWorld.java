@@ -226,15 +226,25 @@ public final class ClusterWorld {
 
     /** Runs with one fault: all machines lose power, and the others must serve writers before the last one returns. */
     void runWithBlackout() {
+        runWithBlackout(faultInjector::failPowerOfAllAndStartAllButOne);
+    }
+
+    /** As {@link #runWithBlackout()}, but one machine returns with an older snapshot of its volume. */
+    void runWithRestoredSnapshot() {
+        runWithBlackout(faultInjector::failPowerOfAllAndRestoreOne);
+    }
+
+    private void runWithBlackout(Runnable blackout) {
         run(() -> {
             converge("all are in sync", invariants::areAllInSync);
             runFor(random.nextInt(500));
-            faultInjector.failPowerOfAllAndStartAllButOne();
+            blackout.run();
             runFor(RETURN_MS);
             long before = acknowledged();
             runFor(RETURN_MS);
+            long returned = brokers.stream().filter(ClusterBroker::isUp).count();
             if (acknowledged() == before || partitions.stream()
-                    .anyMatch(each -> each.in(controller.image()).isr().size() != brokers.size() - 1))
+                    .anyMatch(each -> each.in(controller.image()).isr().size() != returned))
                 throw new AssertionError("The brokers that have returned do not serve: " + state());
         });
     }

@@ -31,6 +31,7 @@ final class FaultInjector {
     private static final int MAX_IDLE_ROUNDS = 4;
     private static final int MAX_IDLE_PAUSE_MS = 500;
     private static final int MAX_BOOT_MS = 3_000;
+    private static final int MAX_SNAPSHOT_AGE_MS = 2_000;
     private static final int MAX_SILENCE_MS = 6_000;
 
     private final ClusterWorld world;
@@ -337,6 +338,25 @@ final class FaultInjector {
         List<ClusterBroker> down = new ArrayList<>(world.brokers());
         down.forEach(each -> each.crash(CrashKind.POWER, false));
         while (down.size() > 1) {
+            world.runFor(random.nextInt(MAX_BOOT_MS));
+            start(down.remove(/* index */ random.nextInt(down.size())));
+        }
+    }
+
+    /**
+     * Fails the power of all machines, and restores one volume from a snapshot that is up to a few seconds old. They
+     * return in any order, and half of the time one of the intact ones stays down.
+     */
+    void failPowerOfAllAndRestoreOne() {
+        ClusterBroker restored = any();
+        Runnable restore = restored.takeSnapshot();
+        world.runFor(random.nextInt(MAX_SNAPSHOT_AGE_MS));
+        List<ClusterBroker> down = new ArrayList<>(world.brokers());
+        down.forEach(each -> each.crash(CrashKind.POWER, false));
+        restore.run();
+        if (random.oneIn(2))
+            down.remove(world.broker((restored.id + 1) % down.size()));
+        while (!down.isEmpty()) {
             world.runFor(random.nextInt(MAX_BOOT_MS));
             start(down.remove(/* index */ random.nextInt(down.size())));
         }

@@ -35,6 +35,15 @@ public final class SeedRunner implements LongConsumer {
         }
     }
 
+    /** The same, of which one returns with an older snapshot of its volume. */
+    public static final class OfRestoredSnapshot implements LongConsumer {
+        @Override
+        public void accept(long seed) {
+            new ClusterWorld(ClusterSeed.of(seed, 3).withDefaultContract(), new SimulatedScheduler(seed),
+                    new ClusterProducers(), null).runWithRestoredSnapshot();
+        }
+    }
+
     /** As {@link SeedRunner}, with consumers that commit offsets. */
     public static final class OfOffsets implements LongConsumer {
         @Override

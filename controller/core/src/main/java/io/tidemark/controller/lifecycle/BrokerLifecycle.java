@@ -198,6 +198,11 @@ public final class BrokerLifecycle implements ControllerActivationListener {
         return controller.isActive() ? stalls.verdicts() : List.of();
     }
 
+    /** Returns how many elections have waited for the log ends of replicas. Callable on any thread. */
+    public long delayedElections() {
+        return logEnds.delayedElections();
+    }
+
     // ---- heartbeats
 
     /**

@@ -3,6 +3,7 @@ package io.tidemark.controller.lifecycle;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.metrics.OwnedCounter;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.controller.call.LogEnd;
@@ -23,9 +24,6 @@ import org.slf4j.LoggerFactory;
  * controller starts its waits again. Owned by the controller's shard.
  */
 public final class LogEndReports implements ReportedLogEnds {
-    /** How long an election waits for replicas that may have a longer log than those that are back. */
-    public static final long MAX_WAIT_MS = 15_000;
-
     private static final long CHECK_INTERVAL_MS = 500;
     private static final Logger LOG = LoggerFactory.getLogger(LogEndReports.class);
 
@@ -35,7 +33,7 @@ public final class LogEndReports implements ReportedLogEnds {
     private static final class Ballot {
         final Map<Integer, Report> reports = new HashMap<>();
         boolean isAwaited;
-        long deadlineNanos;
+        long awaitedSinceNanos;
     }
 
     private final Shard shard;
@@ -43,6 +41,10 @@ public final class LogEndReports implements ReportedLogEnds {
     private final Supplier<ClusterImage> image;
     private final Runnable elect;
     private final Map<Election, Ballot> ballots = new HashMap<>();
+
+    /** By broker id, the epoch in which a heartbeat has said that the broker's logs cannot be outdated. */
+    private final Map<Integer, Long> trustedEpochs = new HashMap<>();
+    private final OwnedCounter delayedElections = new OwnedCounter();
 
     private boolean isCheckScheduled;
     private boolean isWaiting;
@@ -60,6 +62,10 @@ public final class LogEndReports implements ReportedLogEnds {
 
     public void onHeartbeat(BrokerImage broker, LogEndReport report) {
         boolean isDue = false;
+        if (!report.getMayBeOutdated() && mayBeOutdated(broker)) {
+            trustedEpochs.put(broker.id(), broker.epoch());
+            isDue = isWaiting;
+        }
         for (LogEnd each : report.getEndsList())
             isDue |= add(broker, each);
         if (isDue)
@@ -96,8 +102,15 @@ public final class LogEndReports implements ReportedLogEnds {
         return report == null || report.brokerEpoch() != broker.epoch() ? null : report.end();
     }
 
+    /** A new active controller knows this of no broker until its first heartbeat. */
     @Override
-    public boolean await(Election election) {
+    public boolean mayBeOutdated(BrokerImage broker) {
+        Long trusted = trustedEpochs.get(broker.id());
+        return trusted == null || trusted != broker.epoch();
+    }
+
+    @Override
+    public boolean await(Election election, long limitMs) {
         if (!isWaiting)
             LOG.info(
                     "Waiting up to {} ms for the log ends of replicas: no replica of partition {} of topic {}, and"
@@ -107,9 +120,17 @@ public final class LogEndReports implements ReportedLogEnds {
         Ballot ballot = ballot(election);
         if (!ballot.isAwaited) {
             ballot.isAwaited = true;
-            ballot.deadlineNanos = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(MAX_WAIT_MS);
+            ballot.awaitedSinceNanos = clock.monotonicNanos();
+            // The decision that removes a leader asks in that leader's epoch, and the next one asks again.
+            if (isOpen(election))
+                delayedElections.add(1);
         }
-        return clock.monotonicNanos() - ballot.deadlineNanos < 0;
+        return clock.monotonicNanos() - ballot.awaitedSinceNanos < TimeUnit.MILLISECONDS.toNanos(limitMs);
+    }
+
+    /** Returns how many elections have begun such a wait since the start. Callable on any thread. */
+    public long delayedElections() {
+        return delayedElections.get();
     }
 
     @Override
@@ -144,6 +165,7 @@ public final class LogEndReports implements ReportedLogEnds {
     /** Clears the state when this node is no longer active. */
     void forget() {
         ballots.clear();
+        trustedEpochs.clear();
         isWaiting = false;
     }
 }

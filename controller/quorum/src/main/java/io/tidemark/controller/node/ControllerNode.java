@@ -254,6 +254,9 @@ public final class ControllerNode implements AutoCloseable {
                 new TcpPortProbe(transport, shard()), raft::formerLeaderContactNanos,
                 env.allowance(), () -> raft.hasLostMajority(active.committed().quorum().voters().keySet()),
                 () -> raft.leadershipDoubtMs(active.committed().quorum().voters().keySet()));
+        metrics.add(page -> page.counter("tidemark_delayed_elections_total",
+                "Elections that this controller delayed to compare the logs of the replicas.")
+                .add(lifecycle.delayedElections()));
         SlowDiskReports disks = new SlowDiskReports(clock, () -> env.slowDisks().get()
                 .concat(SlowDisks.newBuilder().addAllVerdicts(lifecycle.stallVerdicts()).build()
                         .toByteString()));

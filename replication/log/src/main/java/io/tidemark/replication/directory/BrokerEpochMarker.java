@@ -1,6 +1,7 @@
 package io.tidemark.replication.directory;
 
 import io.tidemark.common.port.Disk;
+import io.tidemark.common.port.FileIdentity;
 import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import java.io.IOException;
@@ -17,9 +18,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>More words stand between the two. Earlier releases skip them when they read the file, and drop them when they
  * register. {@code mount=ID} ({@link Disk#mountId}) must be known and match: a volume that fails loses its page cache, and no
- * longer lets the broker delete this file. {@code marks-deletions} shows that the last broker has written a
- * {@code DeletionMarker} for each deletion, and {@code marks-syncs} that it has kept each {@code LogMarker.SYNCED} true.
- * Stateless; blocks.
+ * longer lets the broker delete this file. {@code file=ID} identifies the lock file, which is never replaced, and must
+ * match too: a copy of the directory lacks what was written after it. {@code marks-deletions} shows that the last
+ * broker has written a {@code DeletionMarker} for each deletion, and {@code marks-syncs} that it has kept each {@code
+ * LogMarker.SYNCED} true. Stateless; blocks.
  */
 final class BrokerEpochMarker {
     static final String FILE_NAME = ".tidemark_epoch";
@@ -27,6 +29,7 @@ final class BrokerEpochMarker {
 
     private static final String MARKS_DELETIONS = " marks-deletions ";
     private static final String MARKS_SYNCS = " marks-syncs";
+    private static final String FILE = " file=";
     private static final String MOUNT = " mount=";
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerEpochMarker.class);
@@ -41,8 +44,8 @@ final class BrokerEpochMarker {
     /** As {@link #write}, for a broker that has checkpointed the log start offsets of all logs in the directory. */
     static void writeForBroker(Disk disk, Path logDirectory, long brokerEpoch) throws IOException {
         file(disk, logDirectory)
-                .write(brokerEpoch + mount(disk, logDirectory) + MARKS_SYNCS + MARKS_DELETIONS
-                        + disk.bootId());
+                .write(brokerEpoch + mount(disk, logDirectory) + original(disk, logDirectory) + MARKS_SYNCS
+                        + MARKS_DELETIONS + disk.bootId());
     }
 
     /** Returns whether the last broker that used the directory has marked its deletions of segments. */
@@ -83,6 +86,8 @@ final class BrokerEpochMarker {
                 return CleanShutdownMarker.NO_EPOCH;
             if (text.contains(MOUNT) && !isSameMount(text, disk, logDirectory))
                 return CleanShutdownMarker.NO_EPOCH;
+            if (text.contains(FILE) && !isOriginal(text, disk, logDirectory))
+                return CleanShutdownMarker.NO_EPOCH;
             return epochIn(text);
         } catch (CorruptStateFileException | NumberFormatException e) {
             LOG.warn("Failed to read {}; assuming that the broker lost power: {}",
@@ -109,6 +114,21 @@ final class BrokerEpochMarker {
         if (!isSame)
             LOG.info("The volume of {} may have been mounted again since its last use", logDirectory);
         return isSame;
+    }
+
+    private static boolean isOriginal(String text, Disk disk, Path logDirectory) throws IOException {
+        boolean isOriginal = text.contains(original(disk, logDirectory) + " ");
+        if (!isOriginal)
+            LOG.info("{} may have been replaced with a copy since its last use", logDirectory);
+        return isOriginal;
+    }
+
+    private static String original(Disk disk, Path logDirectory) throws IOException {
+        Path file = logDirectory.resolve(LogDirectory.LOCK_FILE);
+        if (!disk.exists(file))
+            return FILE;
+        FileIdentity identity = disk.identity(file);
+        return FILE + identity.inode() + ":" + identity.birthMs();
     }
 
     private static String mount(Disk disk, Path logDirectory) {

@@ -166,6 +166,11 @@ public final class LogStore implements AutoCloseable {
                 .filter(Objects::nonNull).allMatch(LostLogs.Loss::isShortened);
     }
 
+    /** Whether the directories show that the previous process has lost no write, as it may by a power failure. */
+    public boolean hasAllWrites() {
+        return directories().stream().allMatch(each -> each.previousBrokerEpoch() >= 0);
+    }
+
     /** Whether a partition without a log is sure to be among the {@link #lostLogs} if it had one. Does not block. */
     public boolean listsItsLogs() {
         return areAllDirectoriesOnline()

@@ -19,9 +19,9 @@ public record SyncedLogs(long brokerEpoch, List<TopicPartition> partitions) {
 
     /** Returns those of a store that no replica has used yet; none if the previous process has lost no write. */
     public static SyncedLogs in(LogStore store) {
-        List<LogDirectory> directories = store.directories();
-        if (directories.stream().allMatch(each -> each.previousBrokerEpoch() >= 0))
+        if (store.hasAllWrites())
             return NONE;
+        List<LogDirectory> directories = store.directories();
         long epoch = directories.stream().mapToLong(each -> each.previousRun().epochOfSyncMarks()).max()
                 .orElse(CleanShutdownMarker.NO_EPOCH);
         Set<TopicPartition> lost = store.lostLogs();

@@ -9,6 +9,7 @@ import io.tidemark.common.system.OsDisk;
 import io.tidemark.common.system.SystemClock;
 import io.tidemark.common.system.SystemRandomness;
 import io.tidemark.common.task.StopRequest;
+import io.tidemark.replication.checkpoint.AtomicFile;
 import io.tidemark.replication.log.Batches;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Retention;
@@ -169,6 +170,17 @@ class LogStoreTest {
         simulated.volumeFailure(new SeededRandomness(1));
         simulated.restart();
         assertThat(openOn(simulated, directory).directories().getFirst().previousBrokerEpoch()).isEqualTo(-1);
+    }
+
+    @Test
+    void aCopyOfADirectoryMayLackSomething() throws Exception {
+        SimulatedDisk simulated = new SimulatedDisk(1);
+        Path directory = Path.of("/data");
+        openOn(simulated, directory).recordBrokerEpoch(7);
+        simulated.processCrash();
+        simulated.restart();
+        new AtomicFile(simulated, directory.resolve(LogDirectory.LOCK_FILE)).write("");
+        assertThat(openOn(simulated, directory).hasAllWrites()).isFalse();
     }
 
     @Test

@@ -1,5 +1,8 @@
 package io.tidemark.controller.decision.partition;
 
+import static io.tidemark.controller.decision.ReportedLogEnds.MAX_WAIT_MS;
+
+import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -19,9 +22,15 @@ import org.jspecify.annotations.Nullable;
  * Chooses the leader of a partition whose replicas may all have lost their last records: the last known leader, or the
  * replica with the longest log among those that continue its log. A log that has diverged from it is never chosen,
  * whatever its length, since the last known leader may have committed other records at the same offsets.
+ *
+ * <p>The logs are also compared before an eligible replica leads after a power failure. Its disk shows that it has all
+ * committed records, but an older snapshot of that disk shows the same.
  */
 record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, ReportedLogEnds reports,
         Election election) {
+    /** How long a broker that is down is awaited, once the log of an eligible replica can be compared with another. */
+    static final long ABSENT_WAIT_MS = 5_000;
+
     private static final int NO_LEADER = PartitionImage.NO_LEADER;
     private static final Comparator<LogEnd> BY_LENGTH = Comparator.comparingInt(LongestLogElection::lastEpoch)
             .thenComparingLong(LogEnd::getEndOffset);
@@ -37,11 +46,62 @@ record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, Re
         if (replicas.size() == 1)
             return last;
         if (own == null)
-            return mayWait && isRegistered(last) && reports.await(election) ? NO_LEADER : last;
+            return mayWait && isRegistered(last) && reports.await(election, MAX_WAIT_MS) ? NO_LEADER : last;
         int longest = longest(was, replicas, last, own);
-        LogEnd best = Objects.requireNonNull(endOf(longest));
+        LogEnd best = reportOf(longest);
         boolean mayImprove = replicas.stream().anyMatch(id -> mayBeLonger(was, id, own, best));
-        return mayImprove && mayWait && reports.await(election) ? NO_LEADER : longest;
+        return mayImprove && mayWait && reports.await(election, MAX_WAIT_MS) ? NO_LEADER : longest;
+    }
+
+    /** Returns those of the eligible replicas that may lead without a comparison of the logs. */
+    BrokerIds trusted(BrokerIds elr) {
+        BrokerIds trusted = elr;
+        for (int id : elr.toArray()) {
+            BrokerImage broker = image.brokers().broker(id);
+            if (broker != null && reports.mayBeOutdated(broker))
+                trusted = trusted.minus(id);
+        }
+        return trusted;
+    }
+
+    /**
+     * Returns the leader where no {@linkplain #trusted trusted} replica may lead, or {@link PartitionImage#NO_LEADER}
+     * to wait for other replicas: the eligible replica with the most complete log, or another that has more.
+     *
+     * @param first the eligible replica that leads unless the reports show a better one
+     * @param mayWait whether the partition may stay without a leader for a while
+     */
+    int afterPowerFailure(PartitionImage was, BrokerIds replicas, BrokerIds elr, int first, boolean mayWait) {
+        List<Integer> expected = replicas.stream().filter(id -> !was.isLost(id) && isRegistered(id)).boxed()
+                .toList();
+        if (expected.size() <= 1)
+            return first;
+        List<Integer> running = expected.stream().filter(id -> eligibility.mayLead(was, id)).toList();
+        List<Integer> reported = running.stream().filter(id -> endOf(id) != null).toList();
+        boolean isComparable = reported.size() > 1 && reported.size() == running.size();
+        if (mayWait && reported.size() < expected.size()
+                && reports.await(election, isComparable ? ABSENT_WAIT_MS : MAX_WAIT_MS))
+            return NO_LEADER;
+        List<Integer> eligible = reported.stream().filter(elr::contains).toList();
+        if (eligible.isEmpty())
+            return first;
+        List<LogEnd> best = mostComplete(eligible.stream().map(this::reportOf).toList());
+        int leader = best.contains(endOf(first)) ? first
+                : eligible.stream().filter(id -> best.contains(endOf(id))).findFirst().orElseThrow();
+        return reported.stream().filter(id -> !elr.contains(id) && surpasses(was, reportOf(id), reportOf(leader)))
+                .max(Comparator.comparing(this::reportOf, BY_LENGTH)).orElse(leader);
+    }
+
+    /**
+     * Returns whether the log of a replica that is not eligible may lead in place of an eligible one: it continues that
+     * one, or has committed records beyond its end. It must not bring back what was removed on purpose while it was
+     * away: deleted records, or those of an earlier era, which a mirror may have discarded.
+     */
+    private static boolean surpasses(PartitionImage was, LogEnd log, LogEnd eligible) {
+        return BY_LENGTH.compare(log, eligible) > 0
+                && (continues(log, eligible) || log.getHighWatermark() > eligible.getEndOffset())
+                && log.getStartOffset() >= eligible.getStartOffset()
+                && Era.of(lastEpoch(log)) == Era.of(was.leaderEpoch());
     }
 
     /**
@@ -146,6 +206,10 @@ record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, Re
     private @Nullable LogEnd endOf(int id) {
         BrokerImage broker = image.brokers().broker(id);
         return broker == null ? null : reports.of(election, broker);
+    }
+
+    private LogEnd reportOf(int id) {
+        return Objects.requireNonNull(endOf(id));
     }
 
     private boolean isRegistered(int id) {

@@ -35,22 +35,35 @@ record PartitionRules(ReplicaEligibility eligibility, TopicReplicationConfig con
     private PartitionState withoutLeaderInSync(PartitionImage was, RequestedChange requested,
             Assignment assignment, BrokerIds isr) {
         BrokerIds elr = eligible(was, requested, assignment, isr);
-        int leader = firstThatMayLead(was, elr);
-        if (leader != NO_LEADER) {
-            BrokerIds alone = BrokerIds.of(leader);
-            return new PartitionState(assignment, alone, eligible(was, requested, assignment, alone), leader,
+        int last = lastKnownLeader(was, requested, assignment);
+        boolean mayWait = !requested.electUnclean() && !config.allowUncleanElection();
+        PartitionState leaderless = new PartitionState(assignment, isr, elr, NO_LEADER, last);
+        if (firstThatMayLead(was, elr) != NO_LEADER) {
+            int chosen = leaderByEligible(was, assignment.replicas(), elr, mayWait);
+            if (chosen == NO_LEADER)
+                return leaderless;
+            BrokerIds alone = BrokerIds.of(chosen);
+            return new PartitionState(assignment, alone, eligible(was, requested, assignment, alone), chosen,
                     NO_LEADER);
         }
-        int last = lastKnownLeader(was, requested, assignment);
+        int leader = NO_LEADER;
         if (was.isLastLeaderUnknown())
             leader = longestLog.afterRecovery(was, assignment.replicas(), requested.electUnclean());
         else if (isr.isEmpty() && elr.isEmpty() && last != NO_LEADER && eligibility.mayLead(was, last))
-            leader = longestLog.leader(was, assignment.replicas(), last,
-                    !requested.electUnclean() && !config.allowUncleanElection());
+            leader = longestLog.leader(was, assignment.replicas(), last, mayWait);
         else if (requested.electUnclean() || (isr.isEmpty() && config.allowUncleanElection()))
             leader = leaderAtAnyPrice(was, requested, assignment.replicas());
-        return leader == NO_LEADER ? new PartitionState(assignment, isr, elr, NO_LEADER, last)
+        return leader == NO_LEADER ? leaderless
                 : new PartitionState(assignment, BrokerIds.of(leader), BrokerIds.NONE, leader, NO_LEADER);
+    }
+
+    /**
+     * An eligible replica leads at once, unless it has lost power: then the logs of all replicas are compared first.
+     */
+    private int leaderByEligible(PartitionImage was, BrokerIds replicas, BrokerIds elr, boolean mayWait) {
+        int trusted = firstThatMayLead(was, longestLog.trusted(elr));
+        return trusted != NO_LEADER ? trusted
+                : longestLog.afterPowerFailure(was, replicas, elr, firstThatMayLead(was, elr), mayWait);
     }
 
     /** Removes fenced and leaving members; removes those that are shutting down if another member may lead. */

@@ -76,7 +76,7 @@ final class ReplicaEligibility {
     }
 
     /** The log directories are known for few partitions only. */
-    private static boolean isOnline(PartitionImage partition, int id, @Nullable BrokerImage broker) {
+    static boolean isOnline(PartitionImage partition, int id, @Nullable BrokerImage broker) {
         return broker == null || partition.directories().isUnknown()
                 || broker.isOnline(partition.directory(id));
     }

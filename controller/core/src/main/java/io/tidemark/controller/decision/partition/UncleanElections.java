@@ -1,6 +1,7 @@
 package io.tidemark.controller.decision.partition;
 
 import io.tidemark.common.config.NodeConfig;
+import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicDelta;
@@ -20,13 +21,22 @@ public record UncleanElections(ClusterDelta change, NodeConfig config) {
             PartitionImage before = topic.before(number);
             PartitionImage after = topic.after(number);
             return before != null && after != null && isOutsider(before, after.leader())
-                    && (!before.hasLeader() || (allowsThem(topic) && !isHandover(before, after)));
+                    && (before.hasLeader() ? allowsThem(topic) && !isHandover(before, after)
+                            : !hadEligibleCandidate(before));
         });
     }
 
     private static boolean isOutsider(PartitionImage before, int leader) {
         return leader != PartitionImage.NO_LEADER && leader != before.leader()
                 && !before.isr().contains(leader) && !before.eligibleLeaderReplicas().contains(leader);
+    }
+
+    /** Returns whether an eligible replica could have led. Another is then elected only for having more records. */
+    private boolean hadEligibleCandidate(PartitionImage before) {
+        return before.eligibleLeaderReplicas().stream().anyMatch(id -> {
+            BrokerImage broker = change.after().brokers().broker(id);
+            return broker != null && broker.canLead() && ReplicaEligibility.isOnline(before, id, broker);
+        });
     }
 
     /** Where they are not allowed, only a partition without a leader gets one, from an operator. */

@@ -31,7 +31,7 @@
  * <tr><td>1</td><td>the first replica</td><td>it was requested, is in the ISR and may lead</td><td>stays</td><td>by the rule below</td></tr>
  * <tr><td>2</td><td>the leader</td><td>it is in the ISR and may lead</td><td>stays</td><td>by the rule below</td></tr>
  * <tr><td>3</td><td>the first of the ISR, in the order of the replicas, that may lead; or else the leader, while it shuts down</td><td></td><td>stays</td><td>by the rule below</td></tr>
- * <tr><td>4</td><td>the first of the ELR that may lead</td><td></td><td>it alone</td><td>the others</td></tr>
+ * <tr><td>4</td><td>the first of the ELR that may lead; if all those have lost power, the one with the most complete log, or a replica that has more ({@code LongestLogElection})</td><td>no report of a log end is awaited; rows 5 and 6 do not apply meanwhile</td><td>it alone</td><td>the others</td></tr>
  * <tr><td>5</td><td>the last known leader, or a replica that continues its log ({@code LongestLogElection})</td><td>ISR and ELR are empty, the last known leader may lead, and no report of a log end is awaited</td><td>it alone</td><td>empty</td></tr>
  * <tr><td>6</td><td>the first replica that may lead; one that lost its log only where no other can</td><td>an operator requests an unclean election, or the topic allows it and the ISR is empty</td><td>it alone</td><td>empty</td></tr>
  * <tr><td>7</td><td>none</td><td></td><td>stays</td><td>by the rule below</td></tr>

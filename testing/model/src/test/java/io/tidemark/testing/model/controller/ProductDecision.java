@@ -4,6 +4,7 @@ import static io.tidemark.testing.model.controller.MetadataSnapshot.PARTITION;
 
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
+import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.call.LogEndReport;
@@ -66,7 +67,9 @@ final class ProductDecision {
         this.metadata = metadata;
         logEnds = new LogEndReports(scheduler.shard("controller"), scheduler.clock(), metadata::image,
                 () -> {});
-        reports.forEach((broker, report) -> logEnds.onHeartbeat(metadata.broker(broker), report));
+        // A broker counts as outdated only from its report on, so the search also elects it without a comparison.
+        for (BrokerImage each : metadata.image().brokers().all())
+            logEnds.onHeartbeat(each, reports.getOrDefault(each.id(), LogEndReport.getDefaultInstance()));
     }
 
     List<MetadataRecord> records() {
@@ -88,7 +91,8 @@ final class ProductDecision {
             case ShutdownBegins(int id) -> sweep(new ControlledShutdownSweep(id, epochOf(id)));
             case LogEndArrives _ -> sweep(UncleanElectionSweep.ofAllTopics());
             case WaitForLogsEnds _ -> {
-                logEnds.await(new Election(PARTITION.topicId(), 0, metadata.partition().leaderEpoch()));
+                logEnds.await(new Election(PARTITION.topicId(), 0, metadata.partition().leaderEpoch()),
+                        LogEndReports.MAX_WAIT_MS);
                 scheduler.clock().advanceMs(LogEndReports.MAX_WAIT_MS);
                 sweep(UncleanElectionSweep.ofAllTopics());
             }

@@ -1,6 +1,7 @@
 package io.tidemark.broker.follow;
 
 import io.tidemark.replication.request.FetchPosition;
+import io.tidemark.replication.request.FetchReader;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -70,7 +71,7 @@ final class FollowerFetchSession {
                 .setLastFetchedEpoch(position.lastFetchedEpoch())
                 .setLogStartOffset(position.logStartOffset())
                 .setHighWatermark(position.unverifiedOffset())
-                .setPartitionMaxBytes(maxBytes);
+                .setPartitionMaxBytes(position.hasRoom() ? maxBytes : FetchReader.Follower.NO_ROOM);
     }
 
     private void forget(FetchRequestData request, Collection<PartitionKey> gone) {

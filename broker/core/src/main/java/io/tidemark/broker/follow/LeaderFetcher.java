@@ -43,6 +43,8 @@ final class LeaderFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderFetcher.class);
     private static final short VERSION = ApiKeys.FETCH.latestVersion(false);
     private static final short PING_VERSION = 0;
+    /** The pause between two fetches of a follower without room on its disk. */
+    private static final long ROOM_CHECK_MS = 1_000;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     /** What a fetcher tells those of its shard. */
@@ -506,6 +508,10 @@ final class LeaderFetcher {
         }
         entry.failures = 0;
         isRefused = false;
+        if (entry.requested != null && !entry.requested.hasRoom()) {
+            suspend(entry, ROOM_CHECK_MS);
+            return;
+        }
         // A repeated position would end the wait of the next fetch, whose response would repeat it again.
         if (goOn && pipeline.size() == 0)
             ready.add(entry.key);

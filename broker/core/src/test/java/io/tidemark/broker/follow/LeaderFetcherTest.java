@@ -16,13 +16,16 @@ import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.partition.ReplicaContext;
 import io.tidemark.replication.partition.SimulatedReplicas;
+import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
+import io.tidemark.replication.space.DiskSpace;
 import io.tidemark.sim.FailingFaultHandler;
 import io.tidemark.sim.SeededRandomness;
 import io.tidemark.sim.SimulatedDisk;
 import io.tidemark.sim.SimulatedProcess;
 import io.tidemark.sim.SimulatedScheduler;
 import io.tidemark.sim.SimulatedShard;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -340,6 +343,33 @@ class LeaderFetcherTest {
             assertThat(at.fetchOffset()).isOne();
             assertThat(at.lastFetchedEpoch()).isEqualTo(epoch);
         });
+    }
+
+    @Test
+    void aFollowerWithoutRoomAsksForOffsetsOnceASecondUntilItHasRoom() throws IOException {
+        DiskSpace space = store.directories().getFirst().space();
+        disk.faults().limitBytes(Path.of("/data"), 1L << 30);
+        space.reserve(1L << 40);
+        space.look(scheduler.clock().monotonicMs());
+        isReachable = true;
+        passMs(2_000);
+        assertThat(askedBytes()).isEqualTo(FetchReader.Follower.NO_ROOM);
+
+        SentRequest first = requests.getLast();
+        FetchResponseData offsets = response(0, 1);
+        offsets.responses().getFirst().partitions().getFirst().setRecords(MemoryRecords.EMPTY);
+        shard.run(() -> first.response().accept(offsets));
+        passMs(900);
+        assertThat(requests.getLast()).isSameAs(first);
+
+        space.reserve(1);
+        space.look(scheduler.clock().monotonicMs());
+        passMs(200);
+        assertThat(askedBytes()).isPositive();
+    }
+
+    private int askedBytes() {
+        return lastRequest().topics().getFirst().partitions().getFirst().partitionMaxBytes();
     }
 
     /** Answers the newest request with a record and a hint, and those that then wait on other connections. */

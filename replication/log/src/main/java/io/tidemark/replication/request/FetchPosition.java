@@ -10,6 +10,12 @@ package io.tidemark.replication.request;
  * @param lastFetchedEpoch the epoch of the record before that offset, or {@link PartitionFetch#NO_EPOCH}
  * @param logStartOffset its log start offset
  * @param unverifiedOffset as in {@link FetchReader.Follower}
+ * @param hasRoom as in {@link FetchReader.Follower}
  */
 public record FetchPosition(int leader, int leaderEpoch, long fetchOffset, int lastFetchedEpoch,
-        long logStartOffset, long unverifiedOffset) {}
+        long logStartOffset, long unverifiedOffset, boolean hasRoom) {
+    public FetchPosition(int leader, int leaderEpoch, long fetchOffset, int lastFetchedEpoch,
+            long logStartOffset, long unverifiedOffset) {
+        this(leader, leaderEpoch, fetchOffset, lastFetchedEpoch, logStartOffset, unverifiedOffset, true);
+    }
+}

@@ -36,9 +36,17 @@ public sealed interface FetchReader {
      * @param logStartOffset its own log start offset
      * @param unverifiedOffset from where on its records may differ from the leader's although their epochs are equal. It
      *     is sent as the fetch's high watermark (KIP-1166)
+     * @param hasRoom whether its disk takes records. Otherwise the fetch only exchanges offsets, so that the follower
+     *     deletes what the leader has deleted, and is no sign of progress
      */
-    record Follower(int brokerId, long brokerEpoch, long logStartOffset,
-            long unverifiedOffset) implements FetchReader {
+    record Follower(int brokerId, long brokerEpoch, long logStartOffset, long unverifiedOffset,
+            boolean hasRoom) implements FetchReader {
         public static final long ALL_VERIFIED = Long.MAX_VALUE;
+        /** The maximal bytes in the fetch of a follower without room. No config allows this value. */
+        public static final int NO_ROOM = -1;
+
+        public Follower(int brokerId, long brokerEpoch, long logStartOffset, long unverifiedOffset) {
+            this(brokerId, brokerEpoch, logStartOffset, unverifiedOffset, true);
+        }
     }
 }

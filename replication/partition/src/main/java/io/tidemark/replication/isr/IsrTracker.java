@@ -227,6 +227,13 @@ public final class IsrTracker {
         return true;
     }
 
+    /** Records the log start offset of a follower without room. It still counts as silent, and cannot join. */
+    public void trimmed(FetchReader.Follower reader) {
+        ReplicaProgress follower = followers.find(reader.brokerId());
+        if (follower != null)
+            follower.trimmed(reader.brokerEpoch(), reader.logStartOffset());
+    }
+
     /**
      * Records that a follower was sent records, as {@link CopySpeed#sent}. Of several pieces in flight, one at a time is
      * measured.

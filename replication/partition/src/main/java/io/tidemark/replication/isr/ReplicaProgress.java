@@ -115,6 +115,12 @@ final class ReplicaProgress {
         return true;
     }
 
+    /** Records a log start offset alone, unless it is from an earlier process. */
+    void trimmed(long epoch, long followerLogStart) {
+        if (epoch >= brokerEpoch)
+            logStartOffset = Math.max(logStartOffset, followerLogStart);
+    }
+
     /** Returns whether a consumer can fetch from this offset there. */
     boolean has(long fetchOffset) {
         return logEndOffset != UNKNOWN && logStartOffset <= fetchOffset && fetchOffset <= logEndOffset;

@@ -26,8 +26,6 @@ import org.slf4j.LoggerFactory;
  * leader has reported. Owned by the shard.
  */
 final class Follower implements PartitionRole {
-    /** How long a follower without room on its disk waits before it checks again, in milliseconds. */
-    static final long ROOM_CHECK_MS = 1_000;
 
     /** Stands for the leader's high watermark before its first report. */
     private static final long UNREPORTED = Long.MAX_VALUE;
@@ -105,8 +103,8 @@ final class Follower implements PartitionRole {
     }
 
     /**
-     * Returns whether the disk has room for more records of this partition. Without it the follower does not fetch, and
-     * leaves the ISR, so that the others go on.
+     * Returns whether the disk has room for more records of this partition. Without it the follower fetches only
+     * offsets, and leaves the ISR, so that the others go on.
      */
     boolean hasRoom() {
         return switch (local.room()) {
@@ -147,7 +145,7 @@ final class Follower implements PartitionRole {
         PartitionLog log = local.log();
         return !isReceptive() ? null
                 : new FetchPosition(registration.leader(), registration.leaderEpoch(), offset,
-                        log.epochBefore(offset), log.durableLogStartOffset(), unverifiedOffset());
+                        log.epochBefore(offset), log.durableLogStartOffset(), unverifiedOffset(), hasRoom());
     }
 
     /**
@@ -179,7 +177,7 @@ final class Follower implements PartitionRole {
         leaderHighWatermark = response.highWatermark();
         if (response.diverging() != null)
             return diverged(response.diverging(), response.logStartOffset());
-        if (!response.records().hasRemaining()) {
+        if (!response.records().hasRemaining() || !hasRoom()) {
             applyLeaderOffsets(response);
             return FollowerStep.Continue.INSTANCE;
         }

@@ -276,13 +276,19 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             boolean atLeastOneBatch) {
         if (!isr.isFollower(reader.brokerId()))
             return FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER);
-        FetchedPartition read = readForFollower(fetch, reader.brokerId(), atLeastOneBatch);
+        FetchedPartition read = reader.hasRoom() ? readForFollower(fetch, reader.brokerId(), atLeastOneBatch)
+                : PartitionReads.offsets(local.log(), fetch);
         if (read.isUrgent())
             return read;
         long verifiedEnd = verifiedEnd(fetch, reader);
         if (verifiedEnd < fetch.fetchOffset()) {
             read.release();
             return refuseUnverified(fetch, reader, verifiedEnd);
+        }
+        if (!reader.hasRoom()) {
+            isr.trimmed(reader);
+            completeDeletes();
+            return read;
         }
         if (isr.isBehindProgress(reader, fetch.fetchOffset()))
             fetches.wake();
@@ -304,6 +310,8 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
      */
     private FetchedPartition fetchAgain(PartitionFetch fetch, FetchReader.Follower reader,
             boolean atLeastOneBatch) {
+        if (!reader.hasRoom())
+            return fetch(fetch, reader, atLeastOneBatch);
         if (isr.isAheadOfProgress(reader, fetch.fetchOffset()))
             return FetchedPartition.failed(Errors.NOT_LEADER_OR_FOLLOWER);
         FetchedPartition read = readForFollower(fetch, reader.brokerId(), atLeastOneBatch);

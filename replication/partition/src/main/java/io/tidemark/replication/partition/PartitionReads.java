@@ -160,6 +160,16 @@ final class PartitionReads {
         };
     }
 
+    /** Checks a follower's position as a read does, but returns no records. */
+    static FetchedPartition offsets(PartitionLog log, PartitionFetch fetch) {
+        FetchedPartition divergence = checkLastFetched(log, fetch);
+        if (divergence != null)
+            return divergence;
+        return fetch.fetchOffset() < log.logStartOffset() || fetch.fetchOffset() > log.logEndOffset()
+                ? FetchedPartition.failed(Errors.OFFSET_OUT_OF_RANGE, log.logStartOffset())
+                : answer(log, null, List.of(), null, Rest.NONE);
+    }
+
     /** Redirects a consumer to another replica, without records. */
     static FetchedPartition redirect(PartitionLog log, int brokerId) {
         return new FetchedPartition(Errors.NONE, log.highWatermark(), log.lastStableOffset(),

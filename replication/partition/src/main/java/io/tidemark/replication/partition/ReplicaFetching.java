@@ -63,12 +63,10 @@ public final class ReplicaFetching {
                 : null;
     }
 
-    /** Returns for how many milliseconds its disk or the throttle suspends its fetches, or 0. */
+    /** Returns for how many milliseconds its disk or the throttle suspends its fetches of records, or 0. */
     public long throttledMs() {
-        if (!(replica.role() instanceof Follower follower))
+        if (!(replica.role() instanceof Follower follower) || !follower.hasRoom())
             return 0;
-        if (!follower.hasRoom())
-            return Follower.ROOM_CHECK_MS;
         return Math.max(local.appendDelayMs(follower.diskWriter(), false),
                 follower.isBehind() ? traffic.throttle().fetchDelayMs() : 0);
     }

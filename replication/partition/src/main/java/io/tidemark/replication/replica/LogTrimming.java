@@ -25,6 +25,7 @@ public final class LogTrimming {
     private final Runnable onStartAdvanced;
     private final Consumer<LogOfflineException> onFailure;
     private final Runnable onDurable;
+    private final Runnable retention;
     private final ColdReader reader;
 
     private boolean awaitsFlush;
@@ -38,23 +39,29 @@ public final class LogTrimming {
      *     log start offset
      * @param onFailure called on the shard when the disk under the replica's log has failed
      * @param onDurable runs on the shard when a later log start offset is durable, or the log has gone offline
-     * @param onLoaded applies the retention again, after the timestamps that it needs have been loaded
+     * @param retention applies the retention again, as after the timestamps that it needs have been loaded
      */
     public LogTrimming(JobContext context, LocalReplica local, Runnable onStartAdvanced,
             Consumer<LogOfflineException> onFailure,
-            Runnable onDurable, Runnable onLoaded) {
+            Runnable onDurable, Runnable retention) {
         this.context = context;
         this.local = local;
         this.onStartAdvanced = onStartAdvanced;
         this.onFailure = onFailure;
         this.onDurable = onDurable;
-        this.reader = ColdReader.background(onLoaded);
+        this.retention = retention;
+        this.reader = ColdReader.background(retention);
         reportedStart = local.log().durableLogStartOffset();
     }
 
-    /** Deletes the records below an offset, which must not be above the high watermark. */
+    /**
+     * Deletes the records below an offset, which must not be above the high watermark. On a full disk, an active segment
+     * without further records does not wait for the next periodic retention.
+     */
     public void deleteBelow(long offset) {
         delete(() -> local.log().advanceLogStartOffset(offset));
+        if (local.room() != Room.FOR_ALL && offset == local.log().logEndOffset())
+            context.shard().execute(retention);
     }
 
     /**

@@ -284,7 +284,9 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             for (FetchTopic topic : body.topics()) {
                 for (FetchPartition each : topic.partitions())
                     into.put(key(topic.topicId(), topic.topic(), each.partition()),
-                            new PartitionFetch(reader(each.logStartOffset(), each.highWatermark()),
+                            new PartitionFetch(
+                                    reader(each.logStartOffset(), each.highWatermark(),
+                                            each.partitionMaxBytes() != FetchReader.Follower.NO_ROOM),
                                     each.fetchOffset(),
                                     epoch(each.currentLeaderEpoch()), epoch(each.lastFetchedEpoch()),
                                     each.partitionMaxBytes()));
@@ -295,12 +297,12 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             return value < 0 ? PartitionFetch.NO_EPOCH : value;
         }
 
-        private FetchReader reader(long logStartOffset, long unverifiedOffset) {
+        private FetchReader reader(long logStartOffset, long unverifiedOffset, boolean hasRoom) {
             boolean hasState = request.version() >= FIRST_WITH_REPLICA_STATE;
             int replica = replicaId(request);
             if (replica >= 0)
                 return new FetchReader.Follower(replica, hasState ? body.replicaState().replicaEpoch() : -1,
-                        logStartOffset, unverifiedOffset);
+                        logStartOffset, unverifiedOffset, hasRoom);
             if (replica == FetchRequest.DEBUGGING_CONSUMER_ID)
                 return new FetchReader.Repair();
             return new FetchReader.Consumer(body.isolationLevel() == READ_COMMITTED,
@@ -326,7 +328,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
         private void respond(int sessionId, List<FetchSession.SessionResult> answers) {
             ClusterView view = new ClusterView(images.get(), request.connection().listenerName());
             FetchResponseBuilder builder = new FetchResponseBuilder(view, request.version(),
-                    reader(NO_OFFSET, FetchReader.Follower.ALL_VERIFIED));
+                    reader(NO_OFFSET, FetchReader.Follower.ALL_VERIFIED, true));
             FetchResponseData response = builder.build(sessionId, answers);
             if (session != null)
                 ShardHints.addTo(response, body, session);

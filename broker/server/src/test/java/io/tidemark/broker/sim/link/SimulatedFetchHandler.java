@@ -158,7 +158,8 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
         if (replica.replicaId() == FetchRequest.DEBUGGING_CONSUMER_ID)
             return new FetchReader.Repair();
         return new FetchReader.Follower(replica.replicaId(), replica.replicaEpoch(),
-                partition.logStartOffset(), partition.highWatermark());
+                partition.logStartOffset(), partition.highWatermark(),
+                partition.partitionMaxBytes() != FetchReader.Follower.NO_ROOM);
     }
 
     private FetchResponseData response(List<FetchSession.SessionResult> answers) {

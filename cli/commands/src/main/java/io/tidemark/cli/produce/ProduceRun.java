@@ -114,7 +114,7 @@ final class ProduceRun {
         timestamps.summary().ifPresent(total -> err.println("Warning: " + total));
         Failure failure = sender.failure();
         if (failure != null)
-            throw new CommandException(lines.describe(failure.line()) + " was not written: "
+            throw new CommandException(lines.describe(failure.line()) + " " + failure.outcome() + ": "
                     + reason(clusterClient, failure.cause()) + "; " + acknowledged(), failure.cause());
         placing.report().notes().forEach(err::println);
         if (problem != null)

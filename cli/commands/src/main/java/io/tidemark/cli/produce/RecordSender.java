@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordSender {
     /** The first record that failed, by its line. */
-    public record Failure(long line, Exception cause) {}
+    public record Failure(long line, Exception cause) {
+        /** Says what became of it: after a timeout or a lost connection, the leader may have it. */
+        public String outcome() {
+            return cause instanceof RetriableException ? "was not acknowledged, but may have been written"
+                    : "was not written";
+        }
+    }
 
     private final Producer<byte[], byte[]> producer;
     private final int partitions;

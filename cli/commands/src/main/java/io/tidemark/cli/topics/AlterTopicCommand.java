@@ -96,7 +96,7 @@ final class AlterTopicCommand extends ConnectingCommand {
             addPartitions(clusterClient, false);
         } catch (CommandException e) {
             throw change.isEmpty() ? e
-                    : new CommandException("The settings were changed, but the partitions were not: "
+                    : new CommandException("The settings were changed, but adding the partitions failed: "
                             + e.getMessage(), e);
         }
     }

@@ -118,7 +118,7 @@ public final class KafkaConsoleProducer extends ConnectingCommand implements Opt
     private static void conclude(ClusterClient clusterClient, RecordSender.@Nullable Failure failure,
             @Nullable String malformed) throws CommandException {
         if (failure != null)
-            throw new CommandException("Line " + failure.line() + " was not written: "
+            throw new CommandException("Line " + failure.line() + " " + failure.outcome() + ": "
                     + clusterClient.failure(failure.cause()).getMessage(), failure.cause());
         if (malformed != null)
             throw new CommandException(malformed);

@@ -93,7 +93,10 @@ public final class BackupCoordinator {
         NodeStatusResult result = untilAnswered(() -> send(request));
         if (result instanceof NodeStatusResult.NotAnswered lost)
             throw new CommandException("Broker " + coordinator.id() + " has not responded (" + lost.detail()
-                    + "); repeat the command");
+                    + "); " + (request.hasCreate() || request.hasRestore() || request.hasExpire()
+                            ? "the job may have been done in part or in full, so check 'tidemark backup status' and then "
+                            : "")
+                    + "repeat the command");
         BackupPart part = result.part(BackupPart.class);
         if (!part.hasBackup())
             throw new CommandException("Broker " + coordinator.id()

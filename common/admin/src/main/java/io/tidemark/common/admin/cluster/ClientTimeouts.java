@@ -40,6 +40,15 @@ final class ClientTimeouts {
         }
     }
 
+    /** Returns how long an admin client waits for one response; without end if only the client can resolve the value. */
+    static long requestMs(Map<String, Object> ofAdmin) {
+        try {
+            return ofAdmin.containsKey(REQUEST) ? number(ofAdmin, REQUEST) : Long.MAX_VALUE;
+        } catch (NumberFormatException placeholder) {
+            return Long.MAX_VALUE;
+        }
+    }
+
     /** Returns the settings of a producer. */
     static Map<String, Object> forProducer(Map<String, Object> defaults, Map<String, Object> given) {
         Map<String, Object> withRequest = new HashMap<>(defaults);

@@ -2,6 +2,7 @@ package io.tidemark.common.admin.cluster;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.system.SystemClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,6 +52,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates Kafka clients for one cluster, and waits for their results. Safe on any thread, except {@link #close}. */
 public final class ClusterClient implements AutoCloseable {
+    /** Follows the message of a change whose outcome is unknown. */
+    public static final String MAY_HAVE_ACTED = "The change may have taken effect, or may still; check that before you repeat it";
+
     /** How long the admin client waits for a response. */
     private static final int RESPONSE_TIMEOUT_MS = 15_000;
 
@@ -65,6 +69,7 @@ public final class ClusterClient implements AutoCloseable {
     private final ClientTransport transport;
     private final Admin admin;
     private final RequestedRight requested;
+    private final SentChanges changes;
     private final WrongPortWatch ports;
     private volatile @Nullable MetadataFreshness freshness;
 
@@ -86,12 +91,13 @@ public final class ClusterClient implements AutoCloseable {
 
     private ClusterClient(Map<String, Object> settings, String servers, ClientTransport transport,
             Admin admin,
-            RequestedRight requested) {
+            RequestedRight requested, SentChanges changes) {
         this.settings = settings;
         this.servers = servers;
         this.transport = transport;
         this.admin = admin;
         this.requested = requested;
+        this.changes = changes;
         ports = new WrongPortWatch(servers, settings, !(transport instanceof SocketTransport));
     }
 
@@ -118,10 +124,11 @@ public final class ClusterClient implements AutoCloseable {
             first.ifPresent(each -> forAdmin.replace(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
                     Utils.formatAddress(each.host(), each.port())));
             RequestedRight requested = new RequestedRight();
-            Admin admin = requested.noting(Admin.create(forAdmin));
+            SentChanges changes = new SentChanges(SystemClock.INSTANCE, ClientTimeouts.requestMs(forAdmin));
+            Admin admin = requested.noting(Admin.create(forAdmin), changes);
             if (forAdmin.containsKey(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG))
                 first.ifPresent(each -> ResponsiveServer.connect(admin, each));
-            return new ClusterClient(settings, servers, new SocketTransport(), admin, requested);
+            return new ClusterClient(settings, servers, new SocketTransport(), admin, requested, changes);
         } catch (KafkaException e) {
             throw ClientErrors.toCommandException(servers, settings, e);
         }
@@ -145,7 +152,7 @@ public final class ClusterClient implements AutoCloseable {
     public static ClusterClient over(ClientTransport transport, Admin admin, Map<String, Object> settings) {
         return new ClusterClient(settings,
                 String.valueOf(settings.get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG)), transport, admin,
-                new RequestedRight());
+                new RequestedRight(), new SentChanges(SystemClock.INSTANCE, Long.MAX_VALUE));
     }
 
     /** Returns the client for the next request. */
@@ -179,8 +186,10 @@ public final class ClusterClient implements AutoCloseable {
     public Producer<byte[], byte[]> producer(Map<String, Object> fixed, Map<String, Object> defaults)
             throws CommandException {
         requested.noteClient(AclOperation.WRITE);
-        if (fixed.get(ProducerConfig.TRANSACTIONAL_ID_CONFIG) instanceof String id)
+        if (fixed.get(ProducerConfig.TRANSACTIONAL_ID_CONFIG) instanceof String id) {
             requested.noteTransactionalId(id);
+            changes.noteWrites();
+        }
         try {
             return transport.producer(ClientTimeouts.forProducer(defaults, settings(fixed, Map.of())));
         } catch (KafkaException e) {
@@ -281,8 +290,15 @@ public final class ClusterClient implements AutoCloseable {
         }
     }
 
-    /** Converts a client's exception to one with a message for the operator. */
+    /** Converts a client's exception to one with a message for the operator, which says if the outcome is unknown. */
     public CommandException failure(Throwable cause) {
+        Optional<String> doubt = changes.doubt(cause);
+        CommandException failure = explain(cause);
+        return doubt.map(each -> new CommandException(failure.getMessage() + ". " + each, failure.getCause()))
+                .orElse(failure);
+    }
+
+    private CommandException explain(Throwable cause) {
         if (cause instanceof UnsupportedEndpointTypeException)
             return new CommandException("Controllers do not serve this request: use --bootstrap-server",
                     cause);
@@ -363,10 +379,10 @@ public final class ClusterClient implements AutoCloseable {
      */
     public void alterConfigs(ConfigResource resource, Map<String, String> set, Collection<String> deleted,
             boolean validateOnly) throws CommandException {
-        List<AlterConfigOp> changes = new ArrayList<>();
-        set.forEach((key, value) -> changes.add(new AlterConfigOp(new ConfigEntry(key, value), OpType.SET)));
-        deleted.forEach(key -> changes.add(new AlterConfigOp(new ConfigEntry(key, ""), OpType.DELETE)));
-        await(admin().incrementalAlterConfigs(Map.of(resource, changes),
+        List<AlterConfigOp> steps = new ArrayList<>();
+        set.forEach((key, value) -> steps.add(new AlterConfigOp(new ConfigEntry(key, value), OpType.SET)));
+        deleted.forEach(key -> steps.add(new AlterConfigOp(new ConfigEntry(key, ""), OpType.DELETE)));
+        await(admin().incrementalAlterConfigs(Map.of(resource, steps),
                 new AlterConfigsOptions().validateOnly(validateOnly)).all());
     }
 
@@ -380,9 +396,14 @@ public final class ClusterClient implements AutoCloseable {
     public void alterConfig(Node through, ConfigResource resource, AlterConfigOp change)
             throws CommandException {
         requested.note(AclOperation.ALTER_CONFIGS, List::of);
-        AbstractResponse response = send(through,
-                new IncrementalAlterConfigsRequest.Builder(List.of(resource),
-                        Map.of(resource, List.of(change)), false).build());
+        changes.noteChange();
+        AbstractResponse response;
+        try {
+            response = send(through, new IncrementalAlterConfigsRequest.Builder(List.of(resource),
+                    Map.of(resource, List.of(change)), false).build());
+        } catch (CommandException e) {
+            throw new CommandException(e.getMessage() + ". " + MAY_HAVE_ACTED, e.getCause());
+        }
         for (var each : ((IncrementalAlterConfigsResponse) response).data().responses()) {
             if (each.errorCode() != Errors.NONE.code())
                 throw failure(Errors.forCode(each.errorCode()).exception(each.errorMessage()));

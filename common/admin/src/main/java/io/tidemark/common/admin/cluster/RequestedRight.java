@@ -57,10 +57,11 @@ final class RequestedRight {
         names = resources;
     }
 
-    /** Returns an admin client that notes the right that each request needs, before it sends the request. */
-    Admin noting(Admin admin) {
+    /** Returns an admin client that notes the right that each request needs, and each change, before it sends them. */
+    Admin noting(Admin admin, SentChanges changes) {
         return (Admin) Proxy.newProxyInstance(Admin.class.getClassLoader(), new Class<?>[] {Admin.class},
                 (_, method, arguments) -> {
+                    changes.note(method.getName(), arguments);
                     ApiKeys request = request(method.getName());
                     if (request != null)
                         note(ApiOperations.of(request), () -> resources(arguments[0]).toList());

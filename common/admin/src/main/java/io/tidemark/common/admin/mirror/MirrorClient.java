@@ -162,13 +162,20 @@ public record MirrorClient(MirrorTransport transport) {
     /** Asks one broker after the other until one answers. */
     private MirrorResponse askAny(MirrorRequest.Builder request) throws CommandException {
         CommandException failure = noBroker();
+        boolean mayHaveActed = false;
         for (Node broker : transport.brokers()) {
             NodeStatusResult result = Objects.requireNonNull(ask(List.of(broker), request).get(broker));
-            if (!(result instanceof NotAnswered silence))
+            try {
                 return response(broker, result);
-            failure = unanswered(broker, silence);
+            } catch (CommandException e) {
+                failure = e;
+            }
+            mayHaveActed |= result instanceof NotAnswered
+                    || result.part(MirrorPart.class).getMirror().getErrorCode() == Errors.REQUEST_TIMED_OUT.code();
+            if (!(result instanceof NotAnswered))
+                break;
         }
-        if (request.hasChange())
+        if (request.hasChange() && mayHaveActed)
             throw new CommandException(
                     failure.getMessage() + "; 'tidemark mirror status' shows whether the change was made",
                     failure);

@@ -2,12 +2,17 @@ package io.tidemark.common.admin.records;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.ResourceSettings;
-import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.id.RegistryTopic;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.DeletedRecords;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -15,6 +20,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.TimeoutException;
 
 /** Deletes the first records of a topic's partitions, for the command and the console. */
 public final class RecordDeleter {
@@ -53,26 +59,47 @@ public final class RecordDeleter {
         }
     }
 
-    /** Deletes in all partitions at once; after a failure it says in how many the records are gone. */
+    /**
+     * Deletes in all partitions at once. A leader deletes first and then waits for its followers, so a failure does not mean
+     * that the records are still there. Its message therefore says where the logs begin now.
+     */
     public static void delete(ClusterClient clusterClient, String topic, List<Deletion> deletions)
             throws CommandException {
         Map<TopicPartition, KafkaFuture<DeletedRecords>> results = clusterClient.admin()
                 .deleteRecords(Deletion.request(topic, deletions)).lowWatermarks();
-        int done = 0;
-        CommandException failure = null;
-        for (Map.Entry<TopicPartition, KafkaFuture<DeletedRecords>> each : results.entrySet()) {
-            try {
-                clusterClient.await(each.getValue());
-                done++;
-            } catch (CommandException e) {
-                String reason = e.getCause() instanceof PolicyViolationException
-                        ? "the topic's cleanup.policy does not include 'delete', or it has deletion.protection.enable"
-                        : e.getMessage();
-                failure = new CommandException("Partition " + each.getKey().partition() + ": " + reason, e);
-            }
+        SortedMap<Integer, Throwable> failures = new TreeMap<>();
+        results.forEach((partition, result) -> {
+            Throwable failure = result.toCompletionStage().handle((_, cause) -> cause).toCompletableFuture()
+                    .join();
+            if (failure != null)
+                failures.put(partition.partition(), failure);
+        });
+        if (failures.isEmpty())
+            return;
+        Throwable refusal = failures.values().stream().filter(each -> !(each instanceof TimeoutException))
+                .findFirst().orElse(null);
+        String reason = refusal == null ? "" : reason(clusterClient, refusal);
+        DeletionReport report = DeletionReport.of(deletions, failures,
+                starts(clusterClient, topic, failures.keySet()));
+        throw new CommandException(report.text(topic, reason), refusal);
+    }
+
+    private static String reason(ClusterClient clusterClient, Throwable refusal) {
+        return refusal instanceof PolicyViolationException
+                ? "the topic's cleanup.policy does not include 'delete', or it has deletion.protection.enable"
+                : String.valueOf(clusterClient.failure(refusal).getMessage());
+    }
+
+    /** Returns the log start offsets of those partitions whose leaders respond. */
+    private static Map<Integer, Long> starts(ClusterClient clusterClient, String topic, Set<Integer> partitions) {
+        try {
+            return new LogOffsets(clusterClient)
+                    .available(partitions.stream().map(each -> new TopicPartition(topic, each)).toList(),
+                            OffsetSpec.earliest())
+                    .offsets().entrySet().stream()
+                    .collect(Collectors.toMap(each -> each.getKey().partition(), Map.Entry::getValue));
+        } catch (CommandException unknown) {
+            return Map.of();
         }
-        if (failure != null)
-            throw new CommandException("Deleted the records in %d of %s; %s".formatted(done,
-                    ConsoleText.count(results.size(), "partition"), failure.getMessage()), failure);
     }
 }

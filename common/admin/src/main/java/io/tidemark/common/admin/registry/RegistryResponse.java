@@ -16,6 +16,8 @@ import java.util.function.Predicate;
 public record RegistryResponse(String address, int status, JsonNode body, boolean isStale) {
 
     public static final String STALE_HEADER = "Tidemark-Stale";
+    /** The error of a registry whose write to its topic was not acknowledged in time. */
+    private static final int TIMED_OUT = 50_002;
 
     public static RegistryResponse of(String address, int status, byte[] body, boolean isStale) {
         try {
@@ -48,9 +50,10 @@ public record RegistryResponse(String address, int status, JsonNode body, boolea
             return body;
         if (!body.has("error_code"))
             throw unexpected();
-        throw new CommandException("%s (error %d of %s)".formatted(
+        throw new CommandException("%s (error %d of %s)%s".formatted(
                 body.path("message").asText().replaceFirst("\\.$", ""), body.path("error_code").asInt(),
-                address));
+                address,
+                body.path("error_code").asInt() == TIMED_OUT ? "; a change may have taken effect" : ""));
     }
 
     /** Returns a body of the expected form. */

@@ -20,8 +20,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests to one server of a registry, and to the next if that fails. It follows no redirects. */
@@ -32,6 +34,7 @@ public final class RegistryTransport implements RegistryExchange {
     private static final int RESPONSE_TIMEOUT_S = 40;
     private static final int MAX_RESPONSE_BYTES = 64 << 20;
     private static final int UNAUTHORIZED = 401;
+    private static final Pattern REGISTRATION = Pattern.compile("/subjects/[^/]+/versions(\\?.*)?");
 
     /** An election of a leader takes about two seconds at most. */
     private static final int RETRIES = 2;
@@ -65,6 +68,7 @@ public final class RegistryTransport implements RegistryExchange {
             throws CommandException {
         boolean isRepeatable = !method.equals("DELETE");
         int failures = 0;
+        boolean mayHaveArrived = false;
         for (int retries = 0;; Collections.rotate(addresses, -1)) {
             try {
                 RegistryResponse response = sendWithLogin(method, path, body);
@@ -74,10 +78,18 @@ public final class RegistryTransport implements RegistryExchange {
             } catch (IOException e) {
                 if (!isRepeatable && !isUnsent(e))
                     throw new CommandException(unreachable(e) + "; the deletion may have taken effect", e);
+                mayHaveArrived |= !isUnsent(e) && !(e instanceof SSLHandshakeException);
                 if (++failures == addresses.size())
-                    throw new CommandException(unreachable(e) + "; " + remedy(e), e);
+                    throw new CommandException(unreachable(e) + "; "
+                            + (mayHaveArrived && isChange(method, path) ? "the change may have taken effect" : remedy(e)),
+                            e);
             }
         }
+    }
+
+    /** Lookups and checks of compatibility are POST requests too. */
+    private static boolean isChange(String method, String path) {
+        return method.equals("PUT") || (method.equals("POST") && REGISTRATION.matcher(path).matches());
     }
 
     private RegistryResponse sendWithLogin(String method, String path, @Nullable JsonNode body)

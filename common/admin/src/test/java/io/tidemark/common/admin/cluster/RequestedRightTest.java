@@ -3,6 +3,7 @@ package io.tidemark.common.admin.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.common.system.SystemClock;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ class RequestedRightTest {
     private static final String ANN = "User:ann";
 
     private final RequestedRight requested = new RequestedRight();
+    private final SentChanges changes = new SentChanges(SystemClock.INSTANCE, Long.MAX_VALUE);
 
     @Test
     void theServersOwnSentenceIsShown() {
@@ -51,7 +53,7 @@ class RequestedRightTest {
 
     @Test
     void anAdminClientNotesEachRequestWithItsResources() {
-        Admin admin = requested.noting(admin(() -> null));
+        Admin admin = requested.noting(admin(() -> null), changes);
         TopicAuthorizationException ofTopic = new TopicAuthorizationException("Topic authorization failed.");
 
         admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1)));
@@ -75,7 +77,7 @@ class RequestedRightTest {
     void theAdminClientsOwnExceptionsAreNotWrapped() {
         Admin closed = requested.noting(admin(() -> {
             throw new IllegalStateException("closed");
-        }));
+        }), changes);
 
         assertThatThrownBy(closed::listTopics).isInstanceOf(IllegalStateException.class);
     }

@@ -14,6 +14,7 @@
     @if(name.equals(RegistryTopic.NAME))The schema registry loses all schemas.@endif
     @if(view.topic().isInternal())The cluster keeps the state of its groups or transactions in this topic.@endif
   </p>
+  @for(String each : view.scheduleWarnings())<p class="note bad">${each}</p>@endfor
   <p>See <a href="${Href.to("topic-clients").with("name", name).url()}">who uses it</a> first.</p>
   @for(String each : view.forecast().earlyPurges())<p class="note bad">${each}</p>@endfor
   @for(String each : view.forecast().displaced())<p class="note bad">${each}</p>@endfor

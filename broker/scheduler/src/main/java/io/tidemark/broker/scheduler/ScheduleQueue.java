@@ -31,6 +31,11 @@ final class ScheduleQueue {
         return Objects.requireNonNull(heap[0]);
     }
 
+    /** Returns its schedules in no particular order. */
+    Stream<PendingSchedule> stream() {
+        return Arrays.stream(heap, 0, size);
+    }
+
     /** Returns when the earliest schedule is due; never if there is none. */
     long firstDueMs() {
         return isEmpty() ? Long.MAX_VALUE : first().dueMs;

@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -60,7 +61,9 @@ final class ScheduleStatuses {
 
     List<NodeOperation<?>> operations() {
         OperationRule<SchedulesRequest> rule = OperationRule.<SchedulesRequest>requiring(
-                (request, _) -> List.of(onTopic(AclOperation.DESCRIBE, request.getTopic())))
+                (request, _) -> Stream
+                        .concat(Stream.of(request.getTopic()), request.getCountedTargetsList().stream())
+                        .map(each -> onTopic(AclOperation.DESCRIBE, each)).toList())
                 .showing(SchedulesPart.class, ScheduleStatuses::withoutHiddenTargets);
         return List.of(NodeOperation.ofCluster(this::describe),
                 new NodeOperation<>(NodeStatusRequest::hasSchedules, NodeStatusRequest::getSchedules, rule,
@@ -175,7 +178,8 @@ final class ScheduleStatuses {
             else // So that a client finds what it has just written.
                 scheduler.parts().replay().whenReplayed(
                         scheduler.parts().replica().log().highWatermark(),
-                        () -> list(scheduler, select(scheduler.parts(), request, isVisible), callback));
+                        () -> list(scheduler, select(scheduler.parts(), request, isVisible),
+                                listing -> callback.accept(withCounts(listing, scheduler.parts(), request))));
         }, () -> callback.accept(refusal(Errors.REQUEST_TIMED_OUT)));
     }
 
@@ -200,12 +204,25 @@ final class ScheduleStatuses {
     private static List<PendingSchedule> select(SchedulerParts parts, SchedulesRequest request,
             Predicate<PendingSchedule> isVisible) {
         if (!request.hasKey())
-            return ScheduleQueue.earliest(
-                    Stream.concat(parts.index().queues(),
-                            parts.held().all().stream().flatMap(HeldTarget::queues)).toList(),
-                    Math.clamp(request.getLimit(), 0, MAX_LISTED), isVisible);
+            return ScheduleQueue.earliest(queues(parts).toList(), Math.clamp(request.getLimit(), 0, MAX_LISTED), isVisible);
         PendingSchedule found = parts.index().get(ScheduleId.of(request.getKey().asReadOnlyByteBuffer()));
         return found == null ? List.of() : List.of(found);
+    }
+
+    private static Stream<ScheduleQueue> queues(SchedulerParts parts) {
+        return Stream.concat(parts.index().queues(), parts.held().all().stream().flatMap(HeldTarget::queues));
+    }
+
+    /** Counting visits every pending schedule, which only the rare deletion of a topic asks for. */
+    private static ScheduleListing withCounts(ScheduleListing listing, SchedulerParts parts,
+            SchedulesRequest request) {
+        if (request.getCountedTargetsCount() == 0)
+            return listing;
+        Map<String, Long> counts = queues(parts).flatMap(ScheduleQueue::stream).collect(
+                Collectors.groupingBy(each -> Objects.requireNonNullElse(each.target, ""), Collectors.counting()));
+        return listing.toBuilder().addAllPendingByTarget(
+                request.getCountedTargetsList().stream().map(each -> counts.getOrDefault(each, 0L)).toList())
+                .build();
     }
 
     private static Map<ScheduleQueue, String> reasons(HeldTargets held) {

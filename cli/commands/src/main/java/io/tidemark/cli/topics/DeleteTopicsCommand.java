@@ -9,8 +9,10 @@ import io.tidemark.common.admin.cluster.DeletionForecast;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.MissingTopic;
 import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.schedules.StrandedSchedules;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.id.RegistryTopic;
+import io.tidemark.common.system.SystemClock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -51,9 +53,11 @@ final class DeleteTopicsCommand extends ConnectingCommand {
             for (String name : names)
                 topics.put(name, existing(clusterClient, name));
             DeletionForecast forecast = DeletionForecast.of(clusterClient, topics.values());
+            StrandedSchedules schedules = StrandedSchedules.of(clusterClient, topics.keySet(),
+                    SystemClock.INSTANCE);
             if (!isSure)
-                throw unconfirmed(clusterClient, topics.values(), forecast);
-            delete(clusterClient, topics.values(), forecast);
+                throw unconfirmed(clusterClient, topics.values(), forecast, schedules.warnings(names));
+            delete(clusterClient, topics.values(), forecast, schedules);
         }
         return 0;
     }
@@ -73,7 +77,7 @@ final class DeleteTopicsCommand extends ConnectingCommand {
 
     /** A topic that is refused, for example a protected one, does not hide that the others are deleted. */
     private void delete(ClusterClient clusterClient, Collection<TopicDescription> topics,
-            DeletionForecast forecast)
+            DeletionForecast forecast, StrandedSchedules schedules)
             throws CommandException {
         Map<String, KafkaFuture<Void>> results = clusterClient.admin().deleteTopics(names).topicNameValues();
         List<CommandException> failures = new ArrayList<>();
@@ -91,19 +95,20 @@ final class DeleteTopicsCommand extends ConnectingCommand {
         }
         out().flush();
         if (!deleted.isEmpty())
-            notes(forecast.only(deleted)).forEach(err()::println);
+            notes(forecast.only(deleted), schedules.warnings(deleted.stream().map(TopicDescription::name).toList()))
+                    .forEach(err()::println);
         if (!failures.isEmpty())
             throw failures.getFirst();
     }
 
-    private List<String> notes(DeletionForecast forecast) {
-        return Stream.of(purges ? List.<String>of() : forecast.earlyPurges(), forecast.displaced(),
+    private List<String> notes(DeletionForecast forecast, List<String> ofSchedules) {
+        return Stream.of(ofSchedules, purges ? List.<String>of() : forecast.earlyPurges(), forecast.displaced(),
                 purges || forecast.losesAny() ? forecast.remainingCopies() : List.<String>of())
                 .flatMap(List::stream).toList();
     }
 
     private CommandException unconfirmed(ClusterClient clusterClient, Collection<TopicDescription> topics,
-            DeletionForecast forecast)
+            DeletionForecast forecast, List<String> ofSchedules)
             throws CommandException {
         List<TopicPartition> partitions = topics.stream().flatMap(each -> TopicPartitions.of(each).stream())
                 .toList();
@@ -111,7 +116,7 @@ final class DeleteTopicsCommand extends ConnectingCommand {
         return new CommandException(
                 "Nothing was deleted: '%s' would be deleted %s, with %s; add --yes to confirm. %s".formatted(
                         String.join("', '", names), purges ? "permanently" : forecast.manner(),
-                        records + consequence(), String.join(" ", notes(forecast))).strip());
+                        records + consequence(), String.join(" ", notes(forecast, ofSchedules))).strip());
     }
 
     private String consequence() {

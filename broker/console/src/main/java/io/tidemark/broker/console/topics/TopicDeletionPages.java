@@ -21,6 +21,7 @@ import io.tidemark.common.admin.cluster.TopicLogs.LogTotals;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.records.Deletion;
 import io.tidemark.common.admin.records.RecordDeleter;
+import io.tidemark.common.admin.schedules.StrandedSchedules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class TopicDeletionPages {
     private static final Pattern OFFSET = Pattern.compile("\\d{1,18}");
 
     public record DeleteTopicForm(TopicDescription topic, LogTotals totals,
-            DeletionForecast forecast) implements View {
+            DeletionForecast forecast, List<String> scheduleWarnings) implements View {
         public long keptMs() {
             return forecast.keptMs(topic.topicId());
         }
@@ -84,9 +85,11 @@ public final class TopicDeletionPages {
 
     private static PageResult previewDeletion(Visit visit) throws CommandException {
         TopicDescription topic = visit.cluster().topic(visit.require("name"), AclOperation.DELETE);
+        List<String> names = List.of(topic.name());
         return new FullPage(MenuItem.TOPICS, "Delete topic",
                 new DeleteTopicForm(topic, TopicLogs.read(visit.cluster(), List.of(topic)).totals(topic),
-                        DeletionForecast.of(visit.cluster(), List.of(topic))));
+                        DeletionForecast.of(visit.cluster(), List.of(topic)),
+                        StrandedSchedules.of(visit.cluster(), names, visit.clock()).warnings(names)));
     }
 
     private static PageResult delete(Visit visit) throws CommandException {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -90,6 +91,12 @@ public final class ScheduleClient {
     public ScheduleOverview earliest(int limit) throws CommandException {
         return ask(IntStream.range(0, topic.partitions().size()).boxed().toList(),
                 SchedulesRequest.newBuilder().setLimit(limit));
+    }
+
+    /** Lists no schedules, but counts those for some targets too. */
+    ScheduleOverview count(Collection<String> targets) throws CommandException {
+        return ask(IntStream.range(0, topic.partitions().size()).boxed().toList(),
+                SchedulesRequest.newBuilder().addAllCountedTargets(targets));
     }
 
     /** Returns the schedule with an id if it is pending, and the counts of its partition alone. */
@@ -239,7 +246,7 @@ public final class ScheduleClient {
     private ScheduleOverview ask(List<Integer> partitions, SchedulesRequest.Builder request)
             throws CommandException {
         ScheduleOverview overview = new ScheduleOverview(topic.name(), new ArrayList<>(), new ArrayList<>(),
-                new TreeMap<>());
+                new TreeMap<>(), new TreeMap<>());
         request.setTopic(topic.name());
         askEach(partitions, request, overview);
         long deadlineMs = clock.monotonicMs() + PATIENCE_MS;
@@ -267,7 +274,7 @@ public final class ScheduleClient {
                 Deque<Integer> left = Objects.requireNonNull(unasked.get(leader));
                 SchedulesPart part = result.part(SchedulesPart.class);
                 if (part.hasScheduleListing()) {
-                    add(left.removeFirst(), part.getScheduleListing(), overview);
+                    add(left.removeFirst(), part.getScheduleListing(), request.getCountedTargetsList(), overview);
                 } else {
                     left.forEach(each -> overview.unanswered().put(each,
                             "broker " + leader.id() + " has not answered: "
@@ -296,10 +303,13 @@ public final class ScheduleClient {
         return byLeader;
     }
 
-    private static void add(int partition, ScheduleListing listing, ScheduleOverview overview) {
+    private static void add(int partition, ScheduleListing listing, List<String> targets,
+            ScheduleOverview overview) {
         Errors error = Errors.forCode((short) listing.getErrorCode());
         if (error == Errors.NONE) {
             overview.schedulers().add(listing.getStatus());
+            for (int i = 0; i < Math.min(targets.size(), listing.getPendingByTargetCount()); i++)
+                overview.pendingByTarget().merge(targets.get(i), listing.getPendingByTarget(i), Long::sum);
             listing.getSchedulesList()
                     .forEach(each -> overview.earliest().add(ScheduleLine.of(partition, each)));
             return;

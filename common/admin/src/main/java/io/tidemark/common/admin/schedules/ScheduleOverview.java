@@ -14,9 +14,10 @@ import java.util.SortedMap;
  * @param earliest the first of the pending schedules, or those that were sought
  * @param schedulers the partitions that have answered
  * @param unanswered the cause for each other partition, as a part of a sentence
+ * @param pendingByTarget how many are pending for each target that was asked for
  */
 public record ScheduleOverview(String topic, List<ScheduleLine> earliest, List<SchedulerStatus> schedulers,
-        SortedMap<Integer, String> unanswered) {
+        SortedMap<Integer, String> unanswered, SortedMap<String, Long> pendingByTarget) {
     public long pending() {
         return schedulers.stream().mapToLong(SchedulerStatus::getPending).sum();
     }

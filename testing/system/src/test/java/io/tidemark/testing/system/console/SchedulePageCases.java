@@ -34,6 +34,10 @@ class SchedulePageCases extends PageCases {
         assertThat(browser.open(Href.topic("reminded")).await("Partitions").text())
                 .doesNotContain("Schedules");
 
+        browser.click("Delete").await("'reminded' is the target of 2 pending schedules in 'reminders'");
+        assertThat(cluster.run(ConsoleCluster.ADMIN, "topics", "delete", "reminders").err())
+                .contains("'reminders' has 2 pending schedules");
+
         cluster.addUser("rita");
         cluster.grant("rita", AclOperation.READ, ResourceType.TOPIC, "reminders");
         cluster.grant("rita", AclOperation.READ, ResourceType.TOPIC, "reminded");

@@ -6,7 +6,7 @@
 @param ResetForm view
 @template.ui.heading(title = "Reset " + view.name(), parent = MenuItem.GROUPS)
 @template.groups.running(view.members())
-<form class="card form" action="group-reset" hx-get="${Href.to("group-reset").with("name", view.name()).url()}" hx-target="#main" hx-replace-url="true">
+<form class="card form" autocomplete="off" action="group-reset" hx-get="${Href.to("group-reset").with("name", view.name()).url()}" hx-target="#main" hx-replace-url="true">
   <div class="columns">
     <label>Topic<select name="topic"><option value="">All of its topics</option>@for(String each : view.topics())<option selected="${each.equals(view.topic())}">${each}</option>@endfor</select></label>
     <label>Partition<input name="partition" value="${view.partition()}" inputmode="numeric" placeholder="All"></label>
@@ -16,6 +16,7 @@
   <div class="actions"><button id="preview">Preview</button></div>
 </form>
 @if(!view.moves().isEmpty())
+<div data-preview>
   @template.ui.form(action = Href.to("group-reset").with("name", view.name()), button = "Reset offsets", cancel = Href.group(view.name()), confirm = view.name(), content = @`
     <div class="table">
       <table>
@@ -34,4 +35,5 @@
       </table>
     </div>
   `)
+</div>
 @endif

@@ -5,6 +5,8 @@
 @template.ui.heading(title = "Produce to " + view.topic(), parent = MenuItem.TOPICS)
 @template.ui.form(action = Href.to("produce").with("topic", view.topic()), button = "Send", cancel = Href.to("records").with("topic", view.topic()), content = @`
   @if(!view.failure().isEmpty())<p class="note warn">Check the formats, since the topic's own could not be found out: ${view.failure()}</p>@endif
+  <%-- Enter in a field would send the record before its value is typed. A disabled first button prevents that. --%>
+  <input type="submit" disabled hidden>
   <label>Key<input class="mono" name="key" placeholder="None" autofocus></label>
   <div class="columns">
     @template.records.format("key", view.key().format())

@@ -77,8 +77,31 @@
     });
   });
 
-  // The result of a check does not apply to what is typed afterwards.
-  document.addEventListener('input', ({ target }) => target.form?.querySelector('.check-result')?.remove());
+  // The result of a check or a preview does not apply to what is typed afterwards, and so cannot be confirmed.
+  document.addEventListener('input', ({ target }) => {
+    if (!target.form || target.name === 'confirm') return;
+    target.form.querySelector('.check-result')?.remove();
+    const preview = document.querySelector('[data-preview]');
+    preview?.closest('form')?.elements.confirm.closest('label').remove();
+    preview?.remove();
+  });
+
+  // A form is sent once: not by the second click of a double click, and not while the page that it leads to loads.
+  let isLeaving = false;
+  document.addEventListener('click', event => {
+    if (event.detail > 1 && event.target.closest('form[method=post] button')) event.preventDefault();
+  }, true);
+  document.addEventListener('htmx:beforeOnLoad', ({ detail }) => {
+    if (!detail.xhr.getResponseHeader('HX-Redirect')) return;
+    isLeaving = true;
+    for (const button of document.querySelectorAll('form[method=post] button')) button.disabled = true;
+  });
+  document.addEventListener('htmx:beforeRequest', event => {
+    if (isLeaving) event.preventDefault();
+  });
+  addEventListener('pageshow', ({ persisted }) => {
+    if (persisted && isLeaving) location.reload();
+  });
 
   // A tail keeps its newest rows.
   document.addEventListener('htmx:afterSwap', () => {

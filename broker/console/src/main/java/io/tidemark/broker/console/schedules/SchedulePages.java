@@ -52,7 +52,11 @@ public final class SchedulePages {
     private static PageResult cancel(Visit visit) throws CommandException {
         ScheduleClient client = client(visit);
         String topic = visit.require("name");
-        String id = Formats.name(pending(client, visit).idText());
+        ScheduleLine schedule = pending(client, visit);
+        if (visit.flag("offset") && !visit.text("offset").equals(Long.toString(schedule.offset())))
+            throw new CommandException(
+                    "Nothing was cancelled: the schedule has been replaced since this page was loaded");
+        String id = Formats.name(schedule.idText());
         CancelOutcome outcome;
         try {
             outcome = client.cancel(id(visit));

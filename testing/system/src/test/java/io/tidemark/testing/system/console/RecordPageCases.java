@@ -16,6 +16,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
 
 class RecordPageCases extends PageCases {
     private static final Pattern VALUE = Pattern.compile("<\\d+>");
@@ -41,6 +42,18 @@ class RecordPageCases extends PageCases {
                 .fill("To topic", "_schemas").click("Send again").await("the registry's")
                 .fill("To topic", "typed-again").click("Send again").await("Wrote offset 0 of typed-again-0");
         assertThat(export("Export JSON").strip()).endsWith(original.substring(original.indexOf("\"key\"")));
+    }
+
+    @Test
+    void neitherEnterInTheKeyNorASecondClickSendsARecord() throws Exception {
+        cluster.createTopic("once", 1);
+        browser.open("produce?topic=once").script("""
+                sessionStorage.sent = 0;
+                document.addEventListener('htmx:beforeSend', () => sessionStorage.sent++);
+                addEventListener('beforeunload', () => lastClicked.form.requestSubmit());""");
+        browser.fill("Key", "k" + Keys.ENTER).fill("Value", "typed later").click("Send").await("Wrote offset 0",
+                "typed later");
+        assertThat(browser.script("return sessionStorage.sent")).isEqualTo("1");
     }
 
     @Test

@@ -22,7 +22,7 @@ all_brokers_run() {
   (($(tidemark brokers list --json | grep -ci '"state":"running"') >= BROKERS))
 }
 
-# set_topic NAME REPLICAS --partitions=N OPTION...
+# set_topic NAME REPLICAS --partitions=N OPTION...: settings that delete records need CONFIRM=true.
 set_topic() {
   local topics changes=("${@:3}") declared=${3#*=}
   tidemark topics create "$1" --if-not-exists --replicas="$2" "${@:3}" || return
@@ -31,7 +31,7 @@ set_topic() {
     echo "'$1' keeps its ${BASH_REMATCH[1]} partitions, since the number cannot decrease to $declared."
     changes=("${@:4}")
   fi
-  ((${#changes[@]} == 0)) || tidemark topics alter "$1" "${changes[@]}"
+  ((${#changes[@]} == 0)) || tidemark topics alter "$1" "${changes[@]}" ${CONFIRM:+--yes}
 }
 
 set_password() {

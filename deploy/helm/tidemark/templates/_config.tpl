@@ -138,7 +138,7 @@ fullnameOverride={{ include "tidemark.name" . }} clusterDomain={{ .Values.cluste
 {{/* The topics and users of the values, as calls of the functions in files/provision.sh. */}}
 {{- define "tidemark.declared" -}}
 {{- range .Values.topics }}
-topic {{ include "tidemark.word" .name }} {{ .replicas | default $.Values.replicationFactor | int }} --partitions={{ int .partitions }}
+{{ if .confirmDeletion }}CONFIRM=true {{ end }}topic {{ include "tidemark.word" .name }} {{ .replicas | default $.Values.replicationFactor | int }} --partitions={{ int .partitions }}
 {{- range $key, $value := .config }} --config={{ include "tidemark.word" $key }}={{ include "tidemark.word" $value }}{{ end }}
 {{- end }}
 {{- range $user := .Values.auth.users }}

@@ -1,4 +1,4 @@
-@import io.tidemark.broker.console.web.SettingText
+@import io.tidemark.common.admin.configs.SettingText
 @import io.tidemark.common.admin.text.ConsoleText
 @import org.apache.kafka.clients.admin.ConfigEntry
 @param ConfigEntry entry

@@ -3,9 +3,11 @@ package io.tidemark.cli.configs;
 import io.tidemark.cli.cluster.ClusterOptions;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.configs.SettingsEffect;
 import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
+import io.tidemark.common.system.SystemClock;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -114,18 +116,28 @@ public final class ConfigChange {
         };
     }
 
+    SettingsEffect effect(ClusterClient clusterClient) throws CommandException {
+        return SettingsEffect.of(clusterClient, resource, set(), deleted(), SystemClock.INSTANCE.wallMs());
+    }
+
+    private Map<String, String> set() {
+        Map<String, String> set = new TreeMap<>();
+        values.forEach((name, value) -> value.ifPresent(text -> set.put(name, text)));
+        return set;
+    }
+
+    private List<String> deleted() {
+        return values.entrySet().stream().filter(each -> each.getValue().isEmpty()).map(Map.Entry::getKey).toList();
+    }
+
     /**
      * Makes the change as a whole, or none of it.
      *
      * @param validateOnly whether the cluster only checks it
      */
     public void apply(ClusterClient clusterClient, boolean validateOnly) throws CommandException {
-        Map<String, String> set = new TreeMap<>();
-        List<String> deleted = new ArrayList<>();
-        values.forEach((name, value) -> value.ifPresentOrElse(text -> set.put(name, text),
-                () -> deleted.add(name)));
         try {
-            clusterClient.alterConfigs(resource, set, deleted, validateOnly);
+            clusterClient.alterConfigs(resource, set(), deleted(), validateOnly);
         } catch (CommandException e) {
             throw withoutSecrets(e);
         }
@@ -144,10 +156,12 @@ public final class ConfigChange {
     }
 
     /** Makes the change, and prints the settings before and after it. */
-    void run(ClusterOptions options, boolean dryRun, PrintWriter out) throws CommandException {
+    void run(ClusterOptions options, boolean dryRun, LossConfirmation confirmation, PrintWriter out,
+            PrintWriter err) throws CommandException {
         Table table = new Table("CONFIG", "BEFORE", "AFTER");
         try (ClusterClient clusterClient = options.connectForChange()) {
             preview(clusterClient).forEach(each -> table.row(each.name(), each.before(), each.after()));
+            confirmation.check(this, clusterClient, dryRun, err);
             apply(clusterClient, dryRun);
         }
         out.println((dryRun ? "This would change " : "Changed ") + ResourceConfigs.describe(resource) + ":");

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 
 /** Sets configs of one resource. */
 @Command(name = "set", description = "Changes dynamic configs. If one is rejected, none is changed.", footer = {
-    "", "Examples:", "  tidemark configs set --topic orders retention.ms=86400000",
+    "", "Examples:", "  tidemark configs set --topic orders retention.ms=86400000 --yes",
     "  tidemark configs set --all-brokers log.cleaner.threads=2 --dry-run"})
 final class SetConfigsCommand extends ConnectingCommand {
     @Mixin
@@ -33,6 +33,9 @@ final class SetConfigsCommand extends ConnectingCommand {
     @Option(names = "--dry-run", description = "Check the values, but change nothing.")
     private boolean dryRun;
 
+    @Mixin
+    private LossConfirmation confirmation;
+
     @Override
     public Integer call() throws CommandException {
         Map<String, String> all = new HashMap<>();
@@ -44,7 +47,8 @@ final class SetConfigsCommand extends ConnectingCommand {
         ConfigResource chosen = resource.toConfigResource();
         if (chosen.type() == ConfigResource.Type.BROKER_LOGGER)
             all.replaceAll((_, level) -> level.toUpperCase(Locale.ROOT));
-        new ConfigChange(chosen, all, List.of()).run(options, dryRun, out());
+        new ConfigChange(chosen, all, List.of()).run(options, dryRun, confirmation, out(),
+                err());
         return 0;
     }
 }

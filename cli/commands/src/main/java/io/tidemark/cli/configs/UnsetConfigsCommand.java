@@ -23,9 +23,13 @@ final class UnsetConfigsCommand extends ConnectingCommand {
     @Option(names = "--dry-run", description = "Check the keys, but change nothing.")
     private boolean dryRun;
 
+    @Mixin
+    private LossConfirmation confirmation;
+
     @Override
     public Integer call() throws CommandException {
-        new ConfigChange(resource.toConfigResource(), Map.of(), keys).run(options, dryRun, out());
+        new ConfigChange(resource.toConfigResource(), Map.of(), keys).run(options, dryRun, confirmation, out(),
+                err());
         return 0;
     }
 }

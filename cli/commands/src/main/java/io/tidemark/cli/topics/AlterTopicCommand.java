@@ -4,6 +4,7 @@ import io.tidemark.cli.Synonym;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.configs.ConfigChange;
+import io.tidemark.cli.configs.LossConfirmation;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.text.Table;
@@ -45,6 +46,9 @@ final class AlterTopicCommand extends ConnectingCommand {
 
     @Option(names = "--dry-run", description = "Check everything, but change nothing.")
     private boolean dryRun;
+
+    @Mixin
+    private LossConfirmation confirmation;
 
     @Option(names = "-p", hidden = true, description = "--partitions=VALUE", preprocessor = Synonym.class)
     @Nullable
@@ -88,8 +92,10 @@ final class AlterTopicCommand extends ConnectingCommand {
             throws CommandException {
         if (hasMorePartitions)
             addPartitions(clusterClient, true);
-        if (!change.isEmpty())
+        if (!change.isEmpty()) {
+            confirmation.check(change, clusterClient, dryRun, err());
             change.apply(clusterClient, dryRun);
+        }
         if (!hasMorePartitions || dryRun)
             return;
         try {

@@ -202,6 +202,7 @@ class ChartScriptsTest {
     @Test
     void aTopicThatWasGrownByHandKeepsItsPartitionsAndGetsItsSettings() throws Exception {
         ProgramExit exit = provision("""
+                CONFIRM=true topic sure 3 --partitions=6 --config=retention.ms=1
                 topic a.b 3 --partitions=6 --config=x=1
                 topic a-b 3 --partitions=6
                 topic small 3 --partitions=6
@@ -212,7 +213,8 @@ class ChartScriptsTest {
 
         assertThat(exit.successfulOutput()).contains("'a.b' keeps its 12 partitions");
         assertThat(exit.output().lines()).filteredOn(line -> line.startsWith("topics alter"))
-                .containsExactly("topics alter a.b --config=x=1", "topics alter small --partitions=6");
+                .containsExactly("topics alter sure --partitions=6 --config=retention.ms=1 --yes",
+                        "topics alter a.b --config=x=1", "topics alter small --partitions=6");
     }
 
     @Test

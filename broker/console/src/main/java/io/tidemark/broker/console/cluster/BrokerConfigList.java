@@ -1,10 +1,10 @@
 package io.tidemark.broker.console.cluster;
 
 import io.tidemark.broker.console.web.Paged;
-import io.tidemark.broker.console.web.SettingText;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.configs.SettingText;
 import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.clients.admin.Config;

@@ -7,16 +7,17 @@ import io.tidemark.broker.console.web.PageResult.FullPage;
 import io.tidemark.broker.console.web.PageResult.SeeOther;
 import io.tidemark.broker.console.web.Paged;
 import io.tidemark.broker.console.web.Routes;
-import io.tidemark.broker.console.web.SettingText;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.UnlistedTopicConfigs;
+import io.tidemark.common.admin.configs.SettingText;
+import io.tidemark.common.admin.configs.SettingsEffect;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -25,15 +26,14 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /** Shows and changes the settings of a topic. */
 public final class TopicConfigPages {
-    /** The keys whose change can make the brokers delete records. */
-    private static final Pattern DELETING = Pattern
-            .compile(".*(retention|cleanup|compaction|unclean|remote\\.).*");
-
     public record TopicConfigList(String topic, List<ConfigEntry> entries, Href here) implements View {}
 
-    public record TopicConfigForm(String topic, ConfigEntry entry) implements View {
-        public boolean mayDeleteRecords() {
-            return DELETING.matcher(entry.name()).matches();
+    /** With an effect that keeps less, the form is the preview of its value, and asks for a confirmation. */
+    public record TopicConfigForm(String topic, ConfigEntry entry, String value, boolean inherits,
+            SettingsEffect effect) implements View {
+        /** Returns what a confirmation belongs to. The number of records is left out, since it grows all the time. */
+        public String previewed() {
+            return List.of(effect.transitions(), effect.losesData(), inherits ? "" : value).toString();
         }
 
         /** Returns the value that applies if the topic has none of its own. */
@@ -69,20 +69,29 @@ public final class TopicConfigPages {
         ConfigEntry entry = read(visit).get(visit.require("key"));
         if (entry == null)
             throw new CommandException("Topics have no setting '" + visit.text("key") + "'");
-        return new TopicConfigForm(visit.require("name"), entry);
+        return new TopicConfigForm(visit.require("name"), entry, Objects.requireNonNullElse(entry.value(), ""), false,
+                SettingsEffect.NONE);
     }
 
     private static PageResult change(Visit visit) throws CommandException {
-        TopicConfigForm form = form(visit);
-        if (form.mayDeleteRecords())
+        ConfigEntry entry = form(visit).entry();
+        boolean inherits = visit.flag("inherit");
+        String value = inherits ? visit.text("value") : visit.require("value").strip();
+        Map<String, String> set = inherits ? Map.of() : Map.of(entry.name(), value);
+        List<String> unset = inherits ? List.of(entry.name()) : List.of();
+        SettingsEffect effect = SettingsEffect.of(visit.cluster(), resource(visit), set, unset,
+                visit.clock().wallMs());
+        TopicConfigForm form = new TopicConfigForm(visit.require("name"), entry, value, inherits, effect);
+        if (effect.keepsLess()) {
+            if (!visit.text("previewed").equals(form.previewed())) {
+                visit.cluster().alterConfigs(resource(visit), set, unset, true);
+                return new FullPage(MenuItem.TOPICS, "Change setting", form);
+            }
             visit.requireConfirmation(form.topic());
-        String key = form.entry().name();
-        if (visit.flag("inherit"))
-            visit.cluster().alterConfigs(resource(visit), Map.of(), List.of(key), false);
-        else
-            visit.cluster().alterConfigs(resource(visit), Map.of(key, visit.require("value").strip()),
-                    List.of(), false);
-        return new SeeOther(Href.to("topic-configs").with("name", form.topic()), "Changed " + key);
+        }
+        visit.cluster().alterConfigs(resource(visit), set, unset, false);
+        return new SeeOther(Href.to("topic-configs").with("name", form.topic()),
+                "Changed " + (effect.transitions().isEmpty() ? entry.name() : effect.summary()));
     }
 
     private static Config read(Visit visit) throws CommandException {

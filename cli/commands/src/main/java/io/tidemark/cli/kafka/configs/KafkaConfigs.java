@@ -1,6 +1,7 @@
 package io.tidemark.cli.kafka.configs;
 
 import io.tidemark.cli.OptionHints;
+import io.tidemark.cli.Terminal;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.ControllerOption;
 import io.tidemark.cli.kafka.OptionRules;
@@ -56,12 +57,15 @@ public final class KafkaConfigs extends ConnectingCommand implements OptionHints
     @Option(names = "--delete-config", paramLabel = "KEY", split = ",", description = "Set these back to their defaults.")
     private List<String> deleteConfig = List.of();
 
+    @Option(names = "--force", description = "Confirm a change that deletes records. Only a terminal needs it.")
+    private boolean isForced;
+
     @Mixin
     private ControllerOption controllers;
 
     @Override
     public Map<String, String> optionHints() {
-        return RemovedOptions.and(Map.of("--force", "it is not needed: no action asks for confirmation"));
+        return RemovedOptions.and(Map.of());
     }
 
     @Override
@@ -111,14 +115,15 @@ public final class KafkaConfigs extends ConnectingCommand implements OptionHints
             new ScramCredentials(new UserCredentials(clusterClient)).describe(first.name(), out);
     }
 
-    private static void alter(ClusterClient clusterClient, List<SelectedEntity> entities,
+    private void alter(ClusterClient clusterClient, List<SelectedEntity> entities,
             ConfigChanges changes)
             throws CommandException {
         SelectedEntity first = entities.getFirst();
         String name = Objects.requireNonNull(first.name());
         ConfigResource.Type resourceType = first.type().resourceType();
         if (resourceType != null) {
-            new KafkaResourceConfigs(clusterClient, first.type(), resourceType).alter(name, changes);
+            new KafkaResourceConfigs(clusterClient, first.type(), resourceType).alter(name, changes,
+                    isForced || !Terminal.isIn(), err());
             return;
         }
         boolean isScram = changes.keys().stream().anyMatch(ScramCredentials::isMechanism);

@@ -5,7 +5,9 @@ import io.tidemark.cli.kafka.configs.EntityOptions.SelectedEntity;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.MissingTopic;
+import io.tidemark.common.admin.configs.SettingsEffect;
 import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.system.SystemClock;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.Comparator;
@@ -108,12 +110,24 @@ record KafkaResourceConfigs(ClusterClient clusterClient, EntityType type, Config
                         + " synonyms={" + synonyms + "}");
     }
 
-    /** Changes the settings of one entity. */
-    void alter(String name, ConfigChanges changes) throws CommandException {
+    /**
+     * Changes the settings of one entity, and says first what that deletes.
+     *
+     * @param mayLose whether it goes on then, as scripts that were written for Kafka's tool expect
+     */
+    void alter(String name, ConfigChanges changes, boolean mayLose, PrintWriter err) throws CommandException {
         // Controllers list only themselves, but change the settings of brokers too.
         if (type != EntityType.BROKERS || !clusterClient.usesControllers())
             requireExisting(name);
-        clusterClient.alterConfigs(new ConfigResource(resourceType, name), changes.set(), changes.deleted(),
-                false);
+        ConfigResource resource = new ConfigResource(resourceType, name);
+        SettingsEffect effect = SettingsEffect.of(clusterClient, resource, changes.set(), changes.deleted(),
+                SystemClock.INSTANCE.wallMs());
+        if (effect.losesData()) {
+            clusterClient.alterConfigs(resource, changes.set(), changes.deleted(), true);
+            if (!mayLose)
+                throw new CommandException("Nothing was changed: " + effect.summary() + "; add --force to confirm");
+            err.println(effect.summary() + ".");
+        }
+        clusterClient.alterConfigs(resource, changes.set(), changes.deleted(), false);
     }
 }

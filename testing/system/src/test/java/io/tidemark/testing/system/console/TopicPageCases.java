@@ -3,6 +3,8 @@ package io.tidemark.testing.system.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.console.web.Href;
+import io.tidemark.testing.cluster.Command;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -28,9 +30,10 @@ class TopicPageCases extends PageCases {
         browser.await("Offsets 3", "Leader 0 3 3");
 
         browser.click("Settings").await("retention.ms 1 day 86400000 Topic").click("retention.ms")
-                .fill("retention.ms", "9007199254740993").confirm("life").click("Save")
+                .fill("retention.ms", "9007199254740993").click("Save")
                 .await("Changed retention.ms").reloadUntil("hours 9007199254740993 Topic")
-                .click("retention.ms").click("Use the default").confirm("life").click("Save")
+                .click("retention.ms").click("Use the default").click("Save")
+                .await("→ 7 days; deletes no records yet").confirm("life").click("Save")
                 .await("Changed retention.ms").reloadUntil("retention.ms 7 days 604800000");
         browser.click("Partitions").click("Add partitions").fill("Partitions in all", "4").confirm("life")
                 .click("Add partitions").await("Partitions 4");
@@ -52,6 +55,28 @@ class TopicPageCases extends PageCases {
         cluster.admin.deleteTopics(List.of("life-again")).all().get();
         browser.open("topics-deleted?q=life").reloadUntil("life-again").click("Purge").confirm("life-again")
                 .click("Purge topic").await("Purged life-again");
+    }
+
+    @Test
+    void aLowerRetentionShowsWhatItDeletesAndIsConfirmedOnlyForThatValue() throws Exception {
+        cluster.createTopic("aging", 1);
+        cluster.produce("aging", "a", "b", "c");
+        String effect = "retention.ms: 7 days → 30 milliseconds; deletes about 3 records";
+        assertThat(configs("set --topic aging retention.ms=30").err()).contains("Nothing was changed: " + effect);
+        assertThat(configs("set --topic aging retention.bytes=0").err()).contains("about 3 records; add --yes");
+        assertThat(configs("set --all-brokers log.retention.ms=30 --dry-run").err())
+                .contains("log.retention.ms: 7 days → 30 milliseconds; deletes about").doesNotContain("may delete");
+        assertThat(configs("set --topic aging retention.ms=6d --dry-run").err()).contains("deletes no records yet");
+
+        browser.open("topic-config?name=aging&key=retention.ms").fill("retention.ms", "30").click("Save")
+                .await(effect).confirm("aging");
+        browser.script("document.querySelector('[name=value]').value = '31'");
+        browser.click("Save").await("→ 31 milliseconds", "Nothing has been changed yet").confirm("aging")
+                .click("Save").await("Changed retention.ms: 7 days → 31 milliseconds");
+    }
+
+    private Command.Ended configs(String line) throws IOException {
+        return cluster.run(ConsoleCluster.ADMIN, ("configs " + line).split(" ", -1));
     }
 
     @Test
@@ -77,7 +102,8 @@ class TopicPageCases extends PageCases {
         assertThat(cluster.call(ConsoleCluster.ADMIN, "POST", "topic-empty?name=emptied",
                 "confirm=emptied&ends=3&id=" + Uuid.ONE_UUID).body()).contains("created again");
         assertThat(cluster.nodes.process(1).output()).contains("Console empties topic emptied");
-        browser.click("Settings").click("cleanup.policy").fill("cleanup.policy", "compact").confirm("emptied")
+        browser.click("Settings").click("cleanup.policy").fill("cleanup.policy", "compact").click("Save")
+                .await("delete → compact; compacts about 1 record").confirm("emptied")
                 .click("Save").await("Changed").click("Empty").reloadUntil("is compacted");
     }
 

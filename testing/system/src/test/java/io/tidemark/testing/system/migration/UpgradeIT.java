@@ -97,7 +97,7 @@ class UpgradeIT {
     void aLoadedClusterCanGoBackUntilItsLevelsAreRaised() throws Exception {
         startEarlierRelease();
         roll(releases::upgrade);
-        cluster.run("configs set --topic shop-lines " + NEW_KEY + "=false");
+        cluster.run("configs set --topic shop-lines " + NEW_KEY + "=false --yes");
         cluster.run("configs set --all-brokers log.remote.copy.lag.ms=1");
         assertThat(call(HttpRequest.newBuilder(http.resolve("/subjects/lines/versions"))
                 .POST(HttpRequest.BodyPublishers.ofString("{\"schema\":\"\\\"string\\\"\"}"))))

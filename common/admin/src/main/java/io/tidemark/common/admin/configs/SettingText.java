@@ -1,5 +1,7 @@
-package io.tidemark.broker.console.web;
+package io.tidemark.common.admin.configs;
 
+import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.DataSize;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.KafkaType;
@@ -43,6 +45,12 @@ public final class SettingText {
         return entry.name() + " " + Objects.requireNonNullElse(entry.value(), "") + " " + of(entry);
     }
 
+    /** Returns the meaning of a value, or else the value itself. */
+    static String inWords(ConfigKey<?> key, String value) {
+        String meaning = of(key, value);
+        return !meaning.isEmpty() ? meaning : value.isEmpty() ? "\"\"" : ConsoleText.sanitize(value);
+    }
+
     private static String of(ConfigKey<?> key, String value) {
         KafkaType type = key.type().kafkaType();
         if (type == KafkaType.DOUBLE)
@@ -79,7 +87,7 @@ public final class SettingText {
         int unit = 0;
         for (; count % KIBI == 0 && unit < BINARY_UNITS.size() - 1; unit++)
             count /= KIBI;
-        return count < KIBI ? count + " " + BINARY_UNITS.get(unit) : Formats.bytes(bytes);
+        return count < KIBI ? count + " " + BINARY_UNITS.get(unit) : DataSize.format(bytes);
     }
 
     /** Unlike an age, a setting of 36 hours must not read as one day. */
@@ -88,7 +96,7 @@ public final class SettingText {
         long rest = ms;
         for (DurationPart each : DURATION_PARTS) {
             if (rest >= each.ms() && parts.size() < MAX_DURATION_PARTS) {
-                parts.add(Formats.count(rest / each.ms(), each.noun()));
+                parts.add(ConsoleText.count(rest / each.ms(), each.noun()));
                 rest %= each.ms();
             }
         }

@@ -1,4 +1,4 @@
-package io.tidemark.broker.console.web;
+package io.tidemark.common.admin.configs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,56 @@
+package io.tidemark.common.admin.configs;
+
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigResource;
+
+/**
+ * What a change of a topic's or the brokers' settings would delete, in words such as "retention.ms: 7 days → 30
+ * milliseconds; deletes about 3,000 records". Everything that changes settings for an operator shows it first.
+ *
+ * @param transitions the changed settings that decide what is kept
+ * @param consequences one for each way in which less is kept; empty if the change is harmless
+ */
+public record SettingsEffect(List<Transition> transitions, List<Consequence> consequences) {
+    public static final SettingsEffect NONE = new SettingsEffect(List.of(), List.of());
+
+    /** The values that apply before and after, in words. */
+    public record Transition(String key, String before, String after) {}
+
+    /**
+     * @param text the rest of a sentence about the change, such as "deletes about 3,000 records"
+     * @param isLoss whether data that exists now would be gone for good, or might be
+     */
+    public record Consequence(String text, boolean isLoss) {}
+
+    /**
+     * Works out the effect of setting some keys and removing others. It asks the cluster only if one of them decides what
+     * is kept. What it cannot find out counts as a loss.
+     *
+     * @param nowMs the wall-clock time, from which ages count
+     */
+    public static SettingsEffect of(ClusterClient cluster, ConfigResource resource, Map<String, String> set,
+            Collection<String> unset, long nowMs) throws CommandException {
+        return new EffectReader(cluster, resource, set, unset, nowMs).read();
+    }
+
+    /** Returns whether less is kept from now on, even if nothing is deleted yet. */
+    public boolean keepsLess() {
+        return !consequences.isEmpty();
+    }
+
+    public boolean losesData() {
+        return consequences.stream().anyMatch(Consequence::isLoss);
+    }
+
+    /** Returns all of it as one sentence without a full stop; the empty text if no such setting changes. */
+    public String summary() {
+        return Stream.concat(transitions.stream().map(each -> each.key() + ": " + each.before() + " → " + each.after()),
+                consequences.stream().map(Consequence::text)).collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.common.admin.configs;
+
+import org.jspecify.annotations.NullMarked;

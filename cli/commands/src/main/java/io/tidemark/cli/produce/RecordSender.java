@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class RecordSender {
     /** The first record that failed, by its line. */
     public record Failure(long line, Exception cause) {
-        /** Says what became of it: after a timeout or a lost connection, the leader may have it. */
+        /** Describes the result. After a timeout or a lost connection, the leader may have it. */
         public String outcome() {
             return cause instanceof RetriableException ? "was not acknowledged, but may have been written"
                     : "was not written";

@@ -45,7 +45,7 @@ class ConfigurationStatusTest {
     private static final Set<String> COMBINING_LAYERS = Set.of("TopicReplicationConfig",
             "StaticMinInsyncReplicas",
             "StaticConfigMismatch", "Adoption", "CordonedBrokers", "StoredRecoverySetting", "FailoverDelays",
-            "ConfiguredIdFloor", "LostSchemaIds");
+            "ConfiguredIdFloor", "LostSchemaIds", "EffectReader", "Reduction");
 
     private static final Map<String, ConfigKey<?>> KEYS = new TreeMap<>();
     private static final List<KeyUse> USES = new ArrayList<>();

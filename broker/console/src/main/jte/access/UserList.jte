@@ -1,3 +1,4 @@
+@import io.tidemark.broker.console.access.AclPages
 @import io.tidemark.broker.console.access.UserPages.UserList
 @import io.tidemark.broker.console.web.Formats
 @import io.tidemark.broker.console.web.Href
@@ -13,7 +14,7 @@
           <td class="name">${Formats.name(user.name())}</td>
           <td>@for(var each : user.credentialInfos())<span class="badge">${each.mechanism().mechanismName()}</span> @endfor</td>
           <td class="number">
-            <a class="button small" href="${Href.to("acls").with("q", "User:" + user.name()).url()}">Rights</a>
+            <a class="button small" href="${AclPages.rightsOf("User:" + user.name()).url()}">Rights</a>
             <a class="button small change needs-cluster-alter" href="${Href.to("user-password").with("name", user.name()).url()}">Set password</a>
             <a class="button small change needs-cluster-alter" href="${Href.to("user-remove").with("name", user.name()).url()}">Remove</a>
           </td>

@@ -1,6 +1,8 @@
 package io.tidemark.cli;
 
+import io.tidemark.common.admin.text.ConsoleText;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -22,5 +24,10 @@ public abstract class ConsoleCommand implements Callable<Integer> {
     /** Returns the exception for an invalid command line. */
     protected final ParameterException usageError(String sentence) {
         return new ParameterException(spec.commandLine(), sentence);
+    }
+
+    /** Prints warnings, which may contain names from the cluster. */
+    protected final void warn(List<String> sentences) {
+        sentences.forEach(each -> err().println("Warning: " + ConsoleText.sanitize(each)));
     }
 }

@@ -3,7 +3,10 @@ package io.tidemark.cli.acls;
 import io.tidemark.cli.Converters;
 import io.tidemark.common.access.AclNames;
 import io.tidemark.common.access.ApiOperations;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.access.AclList;
+import io.tidemark.common.admin.access.NewAcls;
+import io.tidemark.common.admin.access.UserNames;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -16,7 +19,6 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -67,11 +69,19 @@ final class AclSelection {
         List<AclBinding> acls = new ArrayList<>();
         for (String user : users)
             for (ResourcePattern pattern : patterns)
-                supportedOperations(pattern.resourceType()).forEach(operation -> acls.add(new AclBinding(
-                        pattern,
-                        new AccessControlEntry(principal(user), host == null ? AclList.EVERY_HOST : host,
-                                operation, isDenied ? AclPermissionType.DENY : AclPermissionType.ALLOW))));
-        return acls;
+                supportedOperations(pattern.resourceType())
+                        .forEach(operation -> acls.add(checked(user, pattern, operation)));
+        return acls.stream().distinct().toList();
+    }
+
+    private AclBinding checked(String user, ResourcePattern pattern, AclOperation operation) {
+        try {
+            return NewAcls.checked(new AclBinding(pattern, new AccessControlEntry(
+                    UserNames.principal(UserNames.parse(user)), host == null ? AclList.EVERY_HOST : host, operation,
+                    isDenied ? AclPermissionType.DENY : AclPermissionType.ALLOW)));
+        } catch (CommandException e) {
+            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+        }
     }
 
     /** Requires options that name the ACLs to remove. */
@@ -101,12 +111,7 @@ final class AclSelection {
     }
 
     private Set<String> principals() {
-        return users.stream().map(AclSelection::principal).collect(Collectors.toSet());
-    }
-
-    /** Returns the principal of a user, whose name may have the type before it. */
-    static String principal(String user) {
-        return user.startsWith(KafkaPrincipal.USER_TYPE + ":") ? user : KafkaPrincipal.USER_TYPE + ":" + user;
+        return users.stream().map(UserNames::principal).collect(Collectors.toSet());
     }
 
     /** Returns the operations that the options name for a type of resource. */

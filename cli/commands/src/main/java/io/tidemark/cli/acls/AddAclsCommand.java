@@ -3,6 +3,7 @@ package io.tidemark.cli.acls;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.access.AclList;
+import io.tidemark.common.admin.access.NewAcls;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +35,7 @@ final class AddAclsCommand extends ConnectingCommand {
             added = AclList.of(wanted.stream().filter(each -> !existing.contains(each)).toList());
             if (!isDryRun && !added.acls().isEmpty())
                 clusterClient.await(clusterClient.admin().createAcls(added.acls()).all());
+            warn(NewAcls.warnings(clusterClient, wanted));
         }
         if (added.acls().isEmpty()) {
             out().println("Nothing to add: the cluster has these ACLs");

@@ -4,6 +4,7 @@ import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.common.access.AclNames;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.access.AclList;
+import io.tidemark.common.admin.access.UserNames;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.text.JsonLines;
 import java.util.Collection;
@@ -37,8 +38,8 @@ final class ListAclsCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        AclList acls = options
-                .query(client -> AclList.of(read(client).stream().filter(this::countsForUser).toList()));
+        AclList all = AclList.of(options.query(this::read));
+        AclList acls = user == null ? all : all.applyingTo(UserNames.principal(user));
         if (json) {
             printJson(acls, new JsonLines(out()));
             return 0;
@@ -57,11 +58,6 @@ final class ListAclsCommand extends ConnectingCommand {
             all.addAll(clusterClient
                     .acls(new ResourcePatternFilter(each.resourceType(), each.name(), PatternType.MATCH)));
         return all;
-    }
-
-    private boolean countsForUser(AclBinding acl) {
-        return user == null || List.of(AclSelection.principal(user), AclSelection.principal("*"))
-                .contains(acl.entry().principal());
     }
 
     private static void printJson(AclList acls, JsonLines lines) {

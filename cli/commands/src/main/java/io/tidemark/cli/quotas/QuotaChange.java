@@ -1,6 +1,5 @@
 package io.tidemark.cli.quotas;
 
-import io.tidemark.cli.cluster.ClusterOptions;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.access.QuotaEntities;
 import io.tidemark.common.admin.access.QuotaValue;
@@ -29,14 +28,11 @@ record QuotaChange(ClientQuotaEntity entity, SortedMap<String, @Nullable Double>
      *
      * @param isDryRun whether the cluster only checks it
      */
-    void run(ClusterOptions options, boolean isDryRun, PrintWriter out) throws CommandException {
-        Map<String, Double> before;
+    void run(ClusterClient cluster, boolean isDryRun, PrintWriter out) throws CommandException {
         List<ClientQuotaAlteration.Op> operations = new ArrayList<>();
         values.forEach((key, value) -> operations.add(new ClientQuotaAlteration.Op(key, value)));
-        try (ClusterClient cluster = options.connectForChange()) {
-            before = QuotaEntities.of(cluster, entity);
-            QuotaEntities.alter(cluster, entity, operations, isDryRun);
-        }
+        Map<String, Double> before = QuotaEntities.of(cluster, entity);
+        QuotaEntities.alter(cluster, entity, operations, isDryRun);
         out.println((isDryRun ? "This would change " : "Changed ")
                 + ConsoleText.sanitize(QuotaEntities.describe(entity)) + ":");
         Table table = new Table("QUOTA", "BEFORE", "AFTER");

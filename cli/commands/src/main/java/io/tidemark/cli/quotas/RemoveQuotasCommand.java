@@ -2,8 +2,11 @@ package io.tidemark.cli.quotas;
 
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.QuotaEntities;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import java.util.List;
 import java.util.TreeMap;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +30,10 @@ final class RemoveQuotasCommand extends ConnectingCommand {
     public Integer call() throws CommandException {
         TreeMap<String, @Nullable Double> removed = new TreeMap<>();
         keys.forEach(each -> removed.put(each, null));
-        new QuotaChange(entity.toEntity(spec), removed).run(options, dryRun, out());
+        ClientQuotaEntity typed = entity.toEntity(spec);
+        try (ClusterClient cluster = options.connectForChange()) {
+            new QuotaChange(QuotaEntities.toRemove(cluster, typed), removed).run(cluster, dryRun, out());
+        }
         return 0;
     }
 }

@@ -2,9 +2,12 @@ package io.tidemark.cli.quotas;
 
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.QuotaEntities;
 import io.tidemark.common.admin.access.QuotaValue;
+import io.tidemark.common.admin.cluster.ClusterClient;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,13 +36,18 @@ final class SetQuotasCommand extends ConnectingCommand {
     @Override
     public Integer call() throws CommandException {
         TreeMap<String, @Nullable Double> parsed = new TreeMap<>();
+        ClientQuotaEntity whose;
         try {
+            whose = QuotaEntities.checked(entity.toEntity(spec));
             for (Map.Entry<String, String> each : values.entrySet())
                 parsed.put(each.getKey(), QuotaValue.parse(each.getKey(), each.getValue()));
         } catch (CommandException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }
-        new QuotaChange(entity.toEntity(spec), parsed).run(options, dryRun, out());
+        try (ClusterClient cluster = options.connectForChange()) {
+            new QuotaChange(whose, parsed).run(cluster, dryRun, out());
+            warn(QuotaEntities.warnings(cluster, whose));
+        }
         return 0;
     }
 }

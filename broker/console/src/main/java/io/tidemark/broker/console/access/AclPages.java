@@ -14,6 +14,7 @@ import io.tidemark.common.access.AclNames;
 import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.access.AclList;
+import io.tidemark.common.admin.access.NewAcls;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -37,7 +38,17 @@ public final class AclPages {
     public static final List<AclOperation> OPERATIONS = List
             .copyOf(EnumSet.complementOf(EnumSet.of(AclOperation.UNKNOWN, AclOperation.ANY)));
 
-    public record AclTable(Paged<AclBinding> acls, boolean hasAuthorizer) implements View {}
+    /**
+     * @param principal whose rights are shown; empty for all ACLs
+     * @param warnings why that principal may be nobody's
+     */
+    public record AclTable(Paged<AclBinding> acls, boolean hasAuthorizer, String principal, List<String> warnings)
+            implements View {
+        /** Returns whether an ACL is shown as a right of one user, although all have it. */
+        public boolean isShared(AclBinding acl) {
+            return !principal.isEmpty() && !principal.equals(acl.entry().principal());
+        }
+    }
 
     public record AddAclForm() implements View {}
 
@@ -54,6 +65,11 @@ public final class AclPages {
         routes.action("acl-remove", AclPages::remove);
     }
 
+    /** Returns the page with the ACLs that apply to a principal. */
+    public static Href rightsOf(String principal) {
+        return Href.to("acls").with("principal", principal);
+    }
+
     public static Href removal(AclBinding acl) {
         return Href.to("acl-remove").with("principal", acl.entry().principal())
                 .with("host", acl.entry().host())
@@ -65,28 +81,31 @@ public final class AclPages {
     private static PageResult list(Visit visit) throws CommandException {
         Optional<Collection<AclBinding>> all = visit.cluster().awaitUnless(SecurityDisabledException.class,
                 visit.cluster().admin().describeAcls(AclBindingFilter.ANY).values());
+        AclList acls = AclList.of(all.orElse(List.of()));
+        String principal = visit.text("principal");
         return new FullPage(MenuItem.ACLS, "ACLs",
-                new AclTable(Paged.byName(visit, AclList.of(all.orElse(List.of())).acls(),
+                new AclTable(Paged.byName(visit, (principal.isEmpty() ? acls : acls.applyingTo(principal)).acls(),
                         each -> each.entry().principal() + " " + AclList.resource(each.pattern())),
-                        all.isPresent()));
+                        all.isPresent(), principal,
+                        principal.isEmpty() ? List.of() : NewAcls.warningsAbout(visit.cluster(), List.of(principal))));
     }
 
     private static PageResult add(Visit visit) throws CommandException {
         ResourceType type = visit.choice("type", TYPES);
-        String name = type == ResourceType.CLUSTER ? Resource.CLUSTER_NAME : visit.require("name").strip();
-        String user = visit.require("principal").strip();
+        String name = type == ResourceType.CLUSTER ? Resource.CLUSTER_NAME : visit.require("name");
         List<AclBinding> acls = new ArrayList<>();
         for (AclOperation each : OPERATIONS.stream()
                 .filter(each -> visit.all("operation").contains(each.name())).toList()) {
             if (each != AclOperation.ALL && !ApiOperations.supportedBy(type).contains(each))
                 throw new CommandException("The operation " + AclNames.of(each)
                         + " does not apply to the resource " + AclNames.of(type));
-            acls.add(acl(visit, user.contains(":") ? user : "User:" + user, name, each));
+            acls.add(NewAcls.checked(acl(visit, visit.require("principal"), name, each)));
         }
-        if (acls.isEmpty() || name.isEmpty())
-            throw new CommandException("Name a resource, and choose at least one operation");
+        if (acls.isEmpty())
+            throw new CommandException("Choose at least one operation");
         visit.cluster().await(visit.cluster().admin().createAcls(acls).all());
-        return new SeeOther(Href.to("acls").with("q", user), "Added " + Formats.count(acls.size(), "ACL"));
+        return new SeeOther(rightsOf(acls.getFirst().entry().principal()), "Added " + Formats.count(acls.size(), "ACL"))
+                .warning(NewAcls.warnings(visit.cluster(), acls));
     }
 
     private static PageResult remove(Visit visit) throws CommandException {

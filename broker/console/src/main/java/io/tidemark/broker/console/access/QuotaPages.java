@@ -52,7 +52,7 @@ public final class QuotaPages {
                         QuotaEntities.describe(entity(visit)), visit.require("key"), visit.here())));
         routes.action("quota-remove", visit -> {
             visit.requireConfirmation(QuotaEntities.describe(entity(visit)));
-            return change(visit, null);
+            return change(visit, entity(visit), null);
         });
     }
 
@@ -65,12 +65,14 @@ public final class QuotaPages {
     }
 
     private static PageResult set(Visit visit) throws CommandException {
-        return change(visit, QuotaValue.parse(visit.require("key"), visit.require("value").strip()));
+        ClientQuotaEntity entity = QuotaEntities.checked(entity(visit));
+        return change(visit, entity, QuotaValue.parse(visit.require("key"), visit.require("value").strip()))
+                .warning(QuotaEntities.warnings(visit.cluster(), entity));
     }
 
-    private static PageResult change(Visit visit, @Nullable Double value) throws CommandException {
+    private static SeeOther change(Visit visit, ClientQuotaEntity entity, @Nullable Double value) throws CommandException {
         String key = visit.require("key");
-        QuotaEntities.alter(visit.cluster(), entity(visit), List.of(new ClientQuotaAlteration.Op(key, value)),
+        QuotaEntities.alter(visit.cluster(), entity, List.of(new ClientQuotaAlteration.Op(key, value)),
                 false);
         return new SeeOther(Href.to("quotas"), (value == null ? "Removed " : "Set ") + key);
     }

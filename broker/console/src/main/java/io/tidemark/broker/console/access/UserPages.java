@@ -11,6 +11,8 @@ import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.access.UserCredentials;
+import io.tidemark.common.admin.access.UserNames;
+import io.tidemark.common.text.Blanks;
 import java.util.List;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
@@ -41,7 +43,8 @@ public final class UserPages {
     }
 
     private static PageResult add(Visit visit) throws CommandException {
-        String name = visit.require("name").strip();
+        String name = Blanks.strip(visit.require("name"));
+        UserNames.checkNew(name);
         if (!users(visit).mechanisms(name).isEmpty())
             throw new CommandException("There is a user '" + name + "' already");
         users(visit).set(name, List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512),

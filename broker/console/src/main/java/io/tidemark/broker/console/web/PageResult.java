@@ -1,6 +1,7 @@
 package io.tidemark.broker.console.web;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /** What a handler returns. */
 public sealed interface PageResult {
@@ -11,7 +12,13 @@ public sealed interface PageResult {
     record PagePart(View view) implements PageResult {}
 
     /** Leads to a page after a change, where the notice is shown once. */
-    record SeeOther(Href target, String notice) implements PageResult {}
+    record SeeOther(Href target, String notice) implements PageResult {
+        /** Returns the same with warnings after the notice. */
+        public SeeOther warning(List<String> sentences) {
+            return sentences.isEmpty() ? this
+                    : new SeeOther(target, notice + ". Warning: " + String.join(" ", sentences));
+        }
+    }
 
     record Attachment(String fileName, String contentType, ByteBuffer content) implements PageResult {}
 }

@@ -9,6 +9,7 @@ import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.NewAcls;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.text.ConsoleText;
 import java.io.Console;
@@ -277,6 +278,7 @@ public final class KafkaAcls extends ConnectingCommand implements OptionHints {
         print("Adding ACLs for resource `%s`: %n ", added);
         if (!added.isEmpty())
             clusterClient.await(clusterClient.admin().createAcls(added).all());
+        warn(NewAcls.warnings(clusterClient, added));
     }
 
     private void remove(ClusterClient clusterClient) throws CommandException {

@@ -56,8 +56,8 @@ record ClientQuotas(ClusterClient clusterClient) {
         return name == null ? "the default " + type.quotaLabel() : type.quotaLabel() + " '" + name + "'";
     }
 
-    /** Changes the quotas of a combination of entities. */
-    void alter(List<SelectedEntity> entities, ConfigChanges changes) throws CommandException {
+    /** Changes the quotas of a combination of entities, and returns warnings about their names. */
+    List<String> alter(List<SelectedEntity> entities, ConfigChanges changes) throws CommandException {
         Map<String, @Nullable String> names = new HashMap<>();
         entities.forEach(each -> names.put(each.type().quotaType(), each.isDefault() ? null : each.name()));
         List<ClientQuotaAlteration.Op> operations = new ArrayList<>();
@@ -65,6 +65,8 @@ record ClientQuotas(ClusterClient clusterClient) {
             operations.add(new ClientQuotaAlteration.Op(each.getKey(),
                     QuotaValue.parseNumber(each.getKey(), each.getValue())));
         changes.deleted().forEach(key -> operations.add(new ClientQuotaAlteration.Op(key, null)));
-        QuotaEntities.alter(clusterClient, new ClientQuotaEntity(names), operations, false);
+        ClientQuotaEntity entity = new ClientQuotaEntity(names);
+        QuotaEntities.alter(clusterClient, entity, operations, false);
+        return changes.set().isEmpty() ? List.of() : QuotaEntities.warnings(clusterClient, entity);
     }
 }

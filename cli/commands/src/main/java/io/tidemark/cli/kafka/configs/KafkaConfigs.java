@@ -128,7 +128,7 @@ public final class KafkaConfigs extends ConnectingCommand implements OptionHints
         }
         boolean isScram = changes.keys().stream().anyMatch(ScramCredentials::isMechanism);
         if (!isScram)
-            new ClientQuotas(clusterClient).alter(entities, changes);
+            warn(new ClientQuotas(clusterClient).alter(entities, changes));
         else if (!changes.keys().stream().allMatch(ScramCredentials::isMechanism))
             throw new CommandException(
                     "SCRAM credentials and quotas cannot change together; use one command for each");

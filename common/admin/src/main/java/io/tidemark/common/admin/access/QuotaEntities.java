@@ -2,11 +2,15 @@ package io.tidemark.common.admin.access;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.text.Blanks;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterClientQuotasOptions;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -30,6 +34,9 @@ public final class QuotaEntities {
             new EntityKind(ClientQuotaEntity.USER, "user", "user"),
             new EntityKind(ClientQuotaEntity.CLIENT_ID, "client", "clientId"),
             new EntityKind(ClientQuotaEntity.IP, "address", "address"));
+
+    /** What stands for all names in ACLs, and in the output of Kafka's older tools. */
+    private static final Set<String> WILDCARDS = Set.of("*", "<default>");
 
     private QuotaEntities() {}
 
@@ -60,6 +67,39 @@ public final class QuotaEntities {
             Collection<ClientQuotaAlteration.Op> changes, boolean validateOnly) throws CommandException {
         cluster.await(cluster.admin().alterClientQuotas(List.of(new ClientQuotaAlteration(entity, changes)),
                 new AlterClientQuotasOptions().validateOnly(validateOnly)).all());
+    }
+
+    /** Returns an entity with its names as clients have them, and refuses names that would match no client. */
+    public static ClientQuotaEntity checked(ClientQuotaEntity typed) throws CommandException {
+        Map<String, @Nullable String> parts = new HashMap<>(typed.entries());
+        for (EntityKind kind : KINDS) {
+            String text = parts.get(kind.name());
+            if (text == null)
+                continue;
+            String name = kind.name().equals(ClientQuotaEntity.USER) ? UserNames.parse(text) : Blanks.strip(text);
+            if (WILDCARDS.contains(name))
+                throw new CommandException("'%s' is no wildcard in a quota: use the default for each %s"
+                        .formatted(name, kind.noun()));
+            parts.put(kind.name(), name);
+        }
+        return new ClientQuotaEntity(parts);
+    }
+
+    /** Returns the entity whose quotas are to be removed: exactly as typed if it has any, or else {@link #checked}. */
+    public static ClientQuotaEntity toRemove(ClusterClient cluster, ClientQuotaEntity typed) throws CommandException {
+        return of(cluster, typed).isEmpty() ? checked(typed) : typed;
+    }
+
+    /** Returns a sentence for each reason why the quotas of an entity may apply to nobody. */
+    public static List<String> warnings(ClusterClient cluster, ClientQuotaEntity entity) {
+        try {
+            ClientQuotaEntity meant = checked(entity);
+            if (!meant.equals(entity))
+                return List.of("This does not apply to " + describe(meant) + ", since names must match exactly.");
+        } catch (CommandException e) {
+            return List.of(e.getMessage() + ".");
+        }
+        return UserNames.warnings(cluster, Stream.ofNullable(entity.entries().get(ClientQuotaEntity.USER)).toList());
     }
 
     /** Describes an entity as a part of a sentence, such as "user ann, each client". */

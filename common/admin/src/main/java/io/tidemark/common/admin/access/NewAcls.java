@@ -1,0 +1,76 @@
+package io.tidemark.common.admin.access;
+
+import io.tidemark.common.access.AclValidation;
+import io.tidemark.common.access.StandardAcl;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.text.Blanks;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.requests.CreateAclsRequest;
+import org.apache.kafka.common.resource.ResourcePattern;
+
+/**
+ * Checks ACLs before they are added. For the sake of Kafka's scripts, the cluster accepts an ALLOW that matches no
+ * request, so its response does not show a typing error.
+ */
+public final class NewAcls {
+    private NewAcls() {}
+
+    /** Returns an ACL without the blanks that were typed around its parts, and refuses one that can match no request. */
+    public static AclBinding checked(AclBinding typed) throws CommandException {
+        AccessControlEntry entry = typed.entry();
+        ResourcePattern pattern = typed.pattern();
+        String name = Blanks.strip(pattern.name());
+        if (name.isEmpty())
+            throw new CommandException("The name of the resource is empty");
+        AclBinding acl = new AclBinding(new ResourcePattern(pattern.resourceType(), name, pattern.patternType()),
+                new AccessControlEntry(principal(entry.principal()), Blanks.strip(entry.host()), entry.operation(),
+                        entry.permissionType()));
+        Optional<String> problem = problem(acl);
+        if (problem.isPresent())
+            throw new CommandException("Nothing was added. " + problem.get());
+        return acl;
+    }
+
+    /** Reads a user's name with or without its type, or a principal of another type. */
+    private static String principal(String typed) throws CommandException {
+        String text = Blanks.strip(typed);
+        return text.contains(":") && !UserNames.hasType(text) ? text : UserNames.principal(UserNames.parse(text));
+    }
+
+    /** A principal of another type than User may be that of a plug-in, so it only gets a warning. */
+    private static Optional<String> problem(AclBinding acl) {
+        return AclValidation.problem(StandardAcl.of(CreateAclsRequest.aclCreation(acl).setPrincipal(UserNames.principal(UserNames.EVERY_USER))));
+    }
+
+    /** Returns a sentence for each reason why some of the ACLs may apply to nobody. */
+    public static List<String> warnings(ClusterClient cluster, Collection<AclBinding> acls) {
+        return Stream.concat(
+                acls.stream().flatMap(each -> problem(each).or(() -> literalStar(each.pattern())).stream()),
+                warningsAbout(cluster, acls.stream().map(each -> each.entry().principal()).toList()).stream())
+                .distinct().toList();
+    }
+
+    /** The same for their principals alone. */
+    public static List<String> warningsAbout(ClusterClient cluster, List<String> principals) {
+        return Stream.concat(
+                principals.stream().filter(each -> UserNames.inPrincipal(each).isEmpty()).map(each -> "'" + each
+                        + "' does not begin with User:, so it matches no client unless a plug-in uses that type."),
+                UserNames.warnings(cluster,
+                        principals.stream().flatMap(each -> UserNames.inPrincipal(each).stream()).toList()).stream())
+                .toList();
+    }
+
+    /** The names of groups and transactional ids may contain any character. */
+    private static Optional<String> literalStar(ResourcePattern pattern) {
+        return pattern.name().length() > 1 && pattern.name().contains(ResourcePattern.WILDCARD_RESOURCE)
+                ? Optional.of("The * in '" + pattern.name() + "' is no wildcard: for names that begin alike, use a"
+                        + " prefix without it.")
+                : Optional.empty();
+    }
+}

@@ -83,16 +83,25 @@ public class ConnectionOptions {
         boolean namesCluster = namesServers()
                 || moreSettings.containsKey(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG)
                 || moreSettings.containsKey(AdminClientConfig.BOOTSTRAP_CONTROLLERS_CONFIG);
-        // The default file's credentials must not go to another cluster.
-        Path file = profileFile(namesCluster)
-                .orElse(commandConfig != null || namesCluster ? commandConfig : defaultConfig());
-        Map<String, Object> settings = new HashMap<>(file == null ? Map.of() : PropertiesFile.read(file));
+        Map<String, Object> settings = new HashMap<>(fileSettings(namesCluster));
         settings.putAll(moreSettings);
         if (bootstrapServers != null)
             settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
         settings.computeIfAbsent(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
                 _ -> Objects.requireNonNullElse(variable(BOOTSTRAP_VARIABLE), DEFAULT_BOOTSTRAP));
         return settings;
+    }
+
+    /** Returns the settings of the file that applies: a profile's, that of the option, or that of the variable. */
+    public Map<String, String> fileSettings() throws CommandException {
+        return fileSettings(namesServers());
+    }
+
+    private Map<String, String> fileSettings(boolean namesCluster) throws CommandException {
+        // The default file's credentials must not go to another cluster.
+        Path file = profileFile(namesCluster)
+                .orElse(commandConfig != null || namesCluster ? commandConfig : defaultConfig());
+        return file == null ? Map.of() : PropertiesFile.read(file);
     }
 
     /** Returns the file of the profile that applies. */

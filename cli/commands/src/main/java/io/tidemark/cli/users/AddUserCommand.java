@@ -4,8 +4,8 @@ import io.tidemark.cli.PrivateFiles;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.access.UserCredentials;
+import io.tidemark.common.admin.access.UserNames;
 import io.tidemark.common.admin.cluster.ClusterClient;
-import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.ShellWord;
 import java.io.IOException;
@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -46,6 +45,7 @@ final class AddUserCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
+        UserNames.checkNew(user);
         List<ScramMechanism> chosen = chosenMechanisms();
         ClientConfig clientConfig = clientConfig();
         try (ClusterClient clusterClient = options.connectForChange()) {
@@ -77,8 +77,7 @@ final class AddUserCommand extends ConnectingCommand {
 
     /** The settings of this command without its own login. */
     private ClientConfig clientConfig() throws CommandException {
-        Path own = options.profileFile().orElse(options.commandConfig());
-        ClientConfig config = ClientConfig.withoutLogin(own == null ? Map.of() : PropertiesFile.read(own));
+        ClientConfig config = ClientConfig.withoutLogin(options.fileSettings());
         if (file != null && Files.exists(file))
             throw new CommandException(file + " exists already; --write-config takes a new file");
         if (file != null && !config.hasSasl())

@@ -1,7 +1,9 @@
 package io.tidemark.cli.users;
 
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -56,7 +58,8 @@ public record ClientConfig(SequencedMap<String, String> settings) {
 
     /** Whether the client can log in with a password. */
     public boolean hasSasl() {
-        return settings.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "").startsWith("SASL_");
+        return settings.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "").toUpperCase(Locale.ROOT)
+                .startsWith("SASL_");
     }
 
     /** Returns a copy that logs in with a password. */
@@ -84,12 +87,9 @@ public record ClientConfig(SequencedMap<String, String> settings) {
         return value.replace("\\", "\\\\").replace("\"", "\\\"");
     }
 
-    /** Formats them as a properties file; a value of several lines keeps its lines. */
+    /** Formats them as a properties file. */
     public String toText() {
-        StringBuilder text = new StringBuilder();
-        settings.forEach((key, value) -> text.append(key).append('=')
-                .append(value.replace("\\", "\\\\").replace("\r", "").replace("\n", "\\n\\\n")).append('\n'));
-        return text.toString();
+        return PropertiesFile.text(settings);
     }
 
     /** Omits the settings. */

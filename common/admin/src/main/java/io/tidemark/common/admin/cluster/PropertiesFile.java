@@ -21,7 +21,7 @@ public final class PropertiesFile {
 
     private PropertiesFile() {}
 
-    /** Returns the file's values by their keys. */
+    /** Returns the file's values by their keys, without blanks around them, as Kafka's clients use them. */
     public static Map<String, String> read(Path file) throws CommandException {
         byte[] bytes = TextFile.bytes(file, MAX_BYTES);
         Properties properties = new Properties();
@@ -34,9 +34,17 @@ public final class PropertiesFile {
                     + "' is not a properties file (" + e.getMessage() + "); write a backslash as two", e);
         }
         Map<String, String> values = new TreeMap<>();
-        properties.stringPropertyNames().forEach(key -> values.put(key, properties.getProperty(key)));
+        properties.stringPropertyNames().forEach(key -> values.put(key, properties.getProperty(key).strip()));
         TextFile.requireDecoded(file, bytes, values.toString());
         return values;
+    }
+
+    /** Formats values as the lines of such a file; a value of several lines keeps its lines. */
+    public static String text(Map<String, String> values) {
+        StringBuilder text = new StringBuilder();
+        values.forEach((key, value) -> text.append(key).append('=')
+                .append(value.replace("\\", "\\\\").replace("\r", "").replace("\n", "\\n\\\n")).append('\n'));
+        return text.toString();
     }
 
     /** Reads the {@code server.properties} of a node of this installation, as the node does. */

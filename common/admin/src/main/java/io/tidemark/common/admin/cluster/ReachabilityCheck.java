@@ -53,7 +53,7 @@ final class ReachabilityCheck {
 
     static List<InetSocketAddress> addresses(String servers) throws CommandException {
         try {
-            return ClientUtils.parseAndValidateAddresses(List.of(servers.split("\\s*,\\s*")),
+            return ClientUtils.parseAndValidateAddresses(List.of(servers.strip().split("\\s*,\\s*")),
                     ClientDnsLookup.USE_ALL_DNS_IPS);
         } catch (ConfigException e) {
             throw new CommandException("'" + servers

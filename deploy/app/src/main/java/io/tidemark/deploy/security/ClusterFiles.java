@@ -14,7 +14,10 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -90,6 +93,7 @@ public final class ClusterFiles {
     private final Clock clock;
     private final Randomness randomness;
     private final List<Entry> entries = new ArrayList<>();
+    private final Set<String> notes = new LinkedHashSet<>();
 
     ClusterFiles(Path directory, List<PlannedNode> nodes, Options options, Clock clock,
             Randomness randomness) {
@@ -120,16 +124,22 @@ public final class ClusterFiles {
         List<Path> existing = existingNodes();
         CertificateAuthority authority = authority(existing);
         QuorumLine quorum = quorum(existing);
+        InheritedSettings inherited = InheritedSettings.read(existing);
         for (PlannedNode node : nodes)
             checkCertificate(node, authority);
         write(AUTHORITY_KEY, "the authority's key; keep it where no node reads it",
                 authority.identity()::toPem);
         write(AUTHORITY, "the authority's certificate, for clients", authority::certificatePem);
         NodeProperties properties = new NodeProperties(quorum, firstUsers(existing, quorum, authority),
-                nodeCount(existing));
+                existing.isEmpty() ? nodes.size() : 0);
         for (PlannedNode node : nodes)
-            writeNode(node, authority, properties);
+            writeNode(node, authority, properties, inherited);
         return entries;
+    }
+
+    /** Returns what the operator should know about the configurations that {@link #complete} has written. */
+    Collection<String> notes() {
+        return notes;
     }
 
     private CertificateAuthority authority(List<Path> existing) throws CommandException {
@@ -224,11 +234,6 @@ public final class ClusterFiles {
                 ? firstUsers(password(file)) : "";
     }
 
-    private int nodeCount(List<Path> existing) {
-        return (int) Stream.concat(existing.stream(),
-                nodes.stream().map(node -> directory.resolve(name(node, NODE_FILE)))).distinct().count();
-    }
-
     private String writeAdmin(CertificateAuthority authority) throws CommandException, IOException {
         Path file = directory.resolve(ADMIN_FILE);
         String password = Files.exists(file) ? password(file) : RandomPassword.next();
@@ -256,14 +261,17 @@ public final class ClusterFiles {
         return password.group(1);
     }
 
-    private void writeNode(PlannedNode node, CertificateAuthority authority, NodeProperties properties)
-            throws IOException {
+    private void writeNode(PlannedNode node, CertificateAuthority authority, NodeProperties properties,
+            InheritedSettings inherited) throws IOException {
         List<GeneralName> hosts = names(node.hosts());
         write(name(node, NODE_KEY), "the node's key and certificate",
                 () -> authority.issue(name(NODE_NAME), hosts, options.validity()).toPem());
         write(name(node, AUTHORITY), "its trusted certificates", authority::certificatePem);
-        write(name(node, NODE_FILE), "its configuration", () -> properties.text(node,
-                options.machineDirectory().apply(node), options.dataDirectory().apply(node)));
+        String generated = properties.text(node, options.machineDirectory().apply(node),
+                options.dataDirectory().apply(node));
+        write(name(node, NODE_FILE), "its configuration", () -> inherited.applyTo(generated));
+        if (entries.getLast().isNew())
+            notes.addAll(inherited.notes(generated));
     }
 
     private void write(String name, String purpose, Supplier<String> text) throws IOException {

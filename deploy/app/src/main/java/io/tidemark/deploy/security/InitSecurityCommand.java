@@ -2,12 +2,14 @@ package io.tidemark.deploy.security;
 
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.ShellWord;
 import io.tidemark.common.admin.text.Table;
 import io.tidemark.common.system.SystemClock;
 import io.tidemark.common.system.SystemRandomness;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -57,18 +59,19 @@ final class InitSecurityCommand extends ConsoleCommand {
                         options.validity, newCluster, dryRun),
                 SystemClock.INSTANCE, SystemRandomness.INSTANCE);
         try {
-            print(clusterFiles.complete());
+            print(clusterFiles.complete(), clusterFiles.notes());
         } catch (IOException e) {
             throw new CommandException("Failed to write the files in " + options.directory + ": " + e, e);
         }
         return 0;
     }
 
-    private void print(List<ClusterFiles.Entry> entries) {
+    private void print(List<ClusterFiles.Entry> entries, Collection<String> notes) {
         Table table = new Table("FILE", "", "CONTENT");
         entries.forEach(each -> table.row(options.directory.resolve(each.name()),
                 !each.isNew() ? "exists" : dryRun ? "missing" : "new", each.purpose()));
         table.print(out(), "");
+        notes.forEach(each -> out().println(ConsoleText.sanitize(each)));
         if (dryRun)
             return;
         if (machineDirectory == null)

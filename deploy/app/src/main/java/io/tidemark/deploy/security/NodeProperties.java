@@ -8,7 +8,7 @@ import java.nio.file.Path;
  *
  * @param quorum names the controllers
  * @param firstUsers the value of {@code initial.scram.credentials}; may be empty
- * @param nodeCount how many nodes the cluster has
+ * @param nodeCount how many nodes a new cluster has; 0 for further nodes, which inherit their replication
  */
 record NodeProperties(QuorumLine quorum, String firstUsers, int nodeCount) {
     private static final int REPLICAS = 3;
@@ -36,7 +36,7 @@ record NodeProperties(QuorumLine quorum, String firstUsers, int nodeCount) {
     private String replicas() {
         return nodeCount >= REPLICAS ? """
                 default.replication.factor=3
-                min.insync.replicas=2""" : "# A new topic gets a replica on each broker, up to three.";
+                min.insync.replicas=2""" : "# By default, a new topic gets a replica on each broker, up to three.";
     }
 
     private String listeners(PlannedNode node, boolean isController) {

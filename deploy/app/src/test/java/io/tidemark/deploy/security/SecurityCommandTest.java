@@ -2,6 +2,7 @@ package io.tidemark.deploy.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.admin.cluster.PropertiesFile;
 import io.tidemark.common.config.ConfigLoader;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.ListenerKeys;
@@ -13,6 +14,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateFactory;
@@ -163,6 +165,47 @@ class SecurityCommandTest {
         assertThat(Files.readString(directory.resolve("node-4/server.properties")))
                 .contains("process.roles=broker\n", "controller.quorum.voters=1@kafka-1:9093,2@kafka-2:9093")
                 .doesNotContain("initial.scram.credentials", "CONTROLLER://");
+    }
+
+    private void append(String lines, int... nodes) throws IOException {
+        for (int node : nodes)
+            Files.writeString(directory.resolve("node-" + node + "/server.properties"), lines + "\n",
+                    StandardOpenOption.APPEND);
+    }
+
+    @Test
+    void aFurtherNodeGetsTheSettingsOfTheOthers() throws Exception {
+        run("init", THREE);
+        append("""
+                backup.url=s3://backups/production
+                backup.passphrase=se\\\\same\\nstreet
+                super.users=User:admin;User:CN=node;User:ops""", 1, 2, 3);
+
+        assertThat(run("init", "4=kafka-4")).isZero();
+
+        Path file = directory.resolve("node-4/server.properties");
+        assertThat(PropertiesFile.read(file)).containsAllEntriesOf(Map.of("node.id", "4", "min.insync.replicas", "2",
+                "backup.url", "s3://backups/production", "backup.passphrase", "se\\same\nstreet",
+                "super.users", "User:admin;User:CN=node;User:ops"));
+        assertThat(Files.readString(file)).containsOnlyOnce("super.users");
+        assertThat(out.toString()).contains("Copied from the other nodes' files: backup.passphrase, backup.url")
+                .doesNotContain("street", "disagree", "Not copied");
+    }
+
+    @Test
+    void whatIsANodesOwnOrInDisputeIsNamedInsteadOfGuessed() throws Exception {
+        run("init", THREE);
+        append("broker.rack=a\nallow.security.removal=true\nmetrics.listener=:9404", 1, 2, 3);
+        append("num.partitions=6", 1, 2);
+        append("allow.everyone.if.no.acl.found=true\nlisteners=CLIENTS://:9092,OUTSIDE://:9096", 3);
+
+        assertThat(run("init", "4=kafka-4")).isZero();
+
+        assertThat(PropertiesFile.read(directory.resolve("node-4/server.properties")))
+                .containsEntry("num.partitions", "6")
+                .doesNotContainKeys("broker.rack", "allow.security.removal", "allow.everyone.if.no.acl.found");
+        assertThat(out.toString()).contains("check: allow.everyone.if.no.acl.found, num.partitions",
+                "other nodes: allow.security.removal, broker.rack, metrics.listener, listeners");
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Judges what should be equal on all nodes: clocks, versions, and the levels of features. */
+/** Judges what should be equal on all nodes: clocks, versions, settings, and the levels of features. */
 final class AgreementFindings {
     /** Clocks that differ by more disturb time stamps, retention by time and lookups by time. */
     static final long MAX_CLOCK_DIFFERENCE_MS = 1_000;
@@ -24,6 +24,7 @@ final class AgreementFindings {
         List<HealthFinding> findings = new ArrayList<>(clocks(cluster.nodes()));
         List<HealthFinding> versions = versions(cluster.nodes());
         findings.addAll(versions);
+        findings.addAll(SettingFindings.of(cluster.nodes()));
         if (versions.isEmpty() && cluster.nodes().stream().allMatch(each -> each.status() != null))
             findings.addAll(features(cluster.features()));
         return findings;

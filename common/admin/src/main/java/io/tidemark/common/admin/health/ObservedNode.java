@@ -5,6 +5,8 @@ import io.tidemark.common.admin.cluster.NodeStatusResult;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
 import io.tidemark.common.status.NodeStatusResponse;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,11 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param isFenced whether the controllers keep clients away from it
  * @param result the outcome of the request for its status
  * @param directories its log directories; empty if they were not read
+ * @param settings those of its configs that should be equal on all brokers, by name; empty if they were not read
  */
 public record ObservedNode(int id, String address, String rack, boolean isFenced, NodeStatusResult result,
-        List<ObservedDirectory> directories) {
+        List<ObservedDirectory> directories, Map<String, ConfigEntry> settings) {
     public ObservedNode {
         directories = List.copyOf(directories);
+        settings = Map.copyOf(settings);
     }
 
     /** Its own status; null if it did not respond or does not know the request. */

@@ -11,6 +11,7 @@ import io.tidemark.common.admin.health.ObservedLetters;
 import io.tidemark.common.admin.health.ObservedNode;
 import io.tidemark.common.admin.health.ObservedPartition;
 import io.tidemark.common.admin.health.ObservedQuorum;
+import io.tidemark.common.config.key.KeySharing;
 import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorTopicFilter;
 import io.tidemark.common.status.BackupRequest;
@@ -26,9 +27,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
 import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
 import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
@@ -37,6 +41,7 @@ import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.jspecify.annotations.Nullable;
 
@@ -93,11 +98,12 @@ public final class ClusterReader {
         List<ObservedPartition> partitions = topicReader.partitions(topics, quorum);
         Map<String, Integer> minInsyncReplicas = topicReader.minInsyncReplicas(partitions);
         List<ObservedFeature> features = features();
+        Map<Integer, Map<String, ConfigEntry>> settings = topics == null ? settings(responsive) : Map.of();
         boolean allRespond = nodes.stream().allMatch(each -> each.isFenced() || responsive.contains(each));
         List<ObservedLetters> letters = topics != null ? List.of()
                 : new DeadLetterReader(clusterClient).readAll(partitions, allRespond, unread);
         return new ObservedCluster(clusterClient.await(cluster.clusterId()),
-                nodes(statuses, directories(responsive)), quorum, partitions, minInsyncReplicas, features,
+                nodes(statuses, directories(responsive), settings), quorum, partitions, minInsyncReplicas, features,
                 letters, unread);
     }
 
@@ -118,12 +124,13 @@ public final class ClusterReader {
     }
 
     private static List<ObservedNode> nodes(Map<Node, NodeStatusResult> statuses,
-            Map<Integer, List<ObservedDirectory>> directories) {
+            Map<Integer, List<ObservedDirectory>> directories, Map<Integer, Map<String, ConfigEntry>> settings) {
         return statuses.entrySet().stream()
                 .map(each -> new ObservedNode(each.getKey().id(),
                         each.getKey().host() + ":" + each.getKey().port(),
                         Objects.requireNonNullElse(each.getKey().rack(), ""), each.getKey().isFenced(),
-                        each.getValue(), directories.getOrDefault(each.getKey().id(), List.of())))
+                        each.getValue(), directories.getOrDefault(each.getKey().id(), List.of()),
+                        settings.getOrDefault(each.getKey().id(), Map.of())))
                 .sorted(Comparator.comparingInt(ObservedNode::id)).toList();
     }
 
@@ -144,6 +151,21 @@ public final class ClusterReader {
             unread.add("The levels of features are unknown: " + e.getMessage() + ".");
             return List.of();
         }
+    }
+
+    /** The configs that should be equal, by broker; a broker that does not respond, or does not permit it, is absent. */
+    private Map<Integer, Map<String, ConfigEntry>> settings(List<Node> brokers) {
+        Map<Integer, Map<String, ConfigEntry>> settings = new HashMap<>();
+        if (brokers.size() < 2)
+            return settings;
+        admin.describeConfigs(
+                brokers.stream().map(each -> new ConfigResource(ConfigResource.Type.BROKER, each.idString())).toList(),
+                new DescribeConfigsOptions().timeoutMs(DIRECTORIES_TIMEOUT_MS)).values()
+                .forEach((broker, future) -> orNothing(future).ifPresent(config -> settings.put(
+                        Integer.valueOf(broker.name()),
+                        config.entries().stream().filter(each -> KeySharing.of(each.name()) == KeySharing.EQUAL)
+                                .collect(Collectors.toMap(ConfigEntry::name, each -> each)))));
+        return settings;
     }
 
     /** The log directories by broker; a broker that does not respond, or does not permit it, is absent. */

@@ -7,19 +7,23 @@ import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.plugin.PluginException;
 import io.tidemark.common.plugin.Plugins;
+import io.tidemark.common.port.Disk;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
 import org.apache.kafka.common.security.auth.KafkaPrincipalBuilder;
 import org.apache.kafka.common.security.auth.Login;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/** Finds the classes and JAAS entries that a start needs for logins. Runs no plug-in, and contacts nothing. */
+/** Finds the classes, JAAS entries and files that a start needs for logins. Runs no plug-in, and contacts nothing. */
 public final class LoginChecks {
     private final NodeConfig file;
     private final DynamicBrokerConfig config;
+    private final Disk disk;
 
-    public LoginChecks(NodeConfig file) {
+    public LoginChecks(NodeConfig file, Disk disk) {
+        this.disk = disk;
         this.file = file;
         config = new DynamicBrokerConfig(file, Map.of(), Map.of());
     }
@@ -78,15 +82,28 @@ public final class LoginChecks {
         else if (mechanism == SaslMechanism.PLAIN)
             JaasLine.read(config, listener, mechanism);
         else if (mechanism == SaslMechanism.OAUTHBEARER)
-            JaasLine.optional(config, listener, mechanism);
+            checkTokenValidation(listener);
+    }
+
+    private void checkTokenValidation(String listener) throws ConfigException {
+        JaasLine.optional(config, listener, SaslMechanism.OAUTHBEARER);
+        if (!TokenValidators.isUnsecured(config, listener))
+            new LoginFiles(config, listener, disk).checkEndpoint(SecurityKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL);
     }
 
     private void checkOwnLogin(String listener, SaslMechanism mechanism) throws ConfigException {
-        JaasLine.read(config, listener, mechanism);
+        JaasContext context = JaasLine.read(config, listener, mechanism);
         LoginPlugins plugins = new LoginPlugins(config, listener, mechanism.label());
         plugins.find(SecurityKeys.SASL_LOGIN_CLASS, Login.class);
         plugins.find(SecurityKeys.SASL_LOGIN_CALLBACK_HANDLER_CLASS, AuthenticateCallbackHandler.class);
         plugins.find(SecurityKeys.SASL_CLIENT_CALLBACK_HANDLER_CLASS, AuthenticateCallbackHandler.class);
+        if (plugins.isOnClient())
+            return;
+        LoginFiles files = new LoginFiles(config, listener, disk);
+        if (mechanism == SaslMechanism.GSSAPI)
+            files.checkKeytabs(context);
+        else if (mechanism == SaslMechanism.OAUTHBEARER)
+            files.checkEndpoint(SecurityKeys.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL);
     }
 
     private static boolean hasSasl(SecurityProtocol protocol) {

@@ -44,16 +44,24 @@ final class TokenValidators {
 
     /** Creates the validator; may block, since it fetches the keys. */
     static TokenValidator create(DynamicBrokerConfig config, String listener) throws ConfigException {
-        Optional<String> handler = config.file().forMechanism(listener, MECHANISM,
-                SecurityKeys.SASL_SERVER_CALLBACK_HANDLER_CLASS);
-        if (handler.filter(UNSECURED::equals).isPresent())
+        if (isUnsecured(config, listener))
             return new Unsecured(config, listener);
+        Optional<String> handler = handler(config, listener);
         if (handler.isPresent() && !SECURED.contains(handler.get()))
             throw new ConfigException(List.of(
                     "%s of the listener %s names a class that does not validate tokens: remove it, or name Kafka's own, %s."
                             .formatted(SecurityKeys.SASL_SERVER_CALLBACK_HANDLER_CLASS, listener,
                                     SECURED.getFirst())));
         return new Signed(config, listener);
+    }
+
+    /** Returns whether a listener accepts tokens without a signature, and so needs no keys. */
+    static boolean isUnsecured(DynamicBrokerConfig config, String listener) {
+        return handler(config, listener).filter(UNSECURED::equals).isPresent();
+    }
+
+    private static Optional<String> handler(DynamicBrokerConfig config, String listener) {
+        return config.file().forMechanism(listener, MECHANISM, SecurityKeys.SASL_SERVER_CALLBACK_HANDLER_CLASS);
     }
 
     /** Accepts tokens that an issuer has signed, by Kafka's own validator. */

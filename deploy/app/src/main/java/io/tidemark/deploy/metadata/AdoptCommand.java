@@ -1,5 +1,6 @@
 package io.tidemark.deploy.metadata;
 
+import io.tidemark.broker.node.KeyStoreChecks;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.config.ConfigException;
@@ -60,8 +61,10 @@ public final class AdoptCommand extends FileCommand {
             ConfigLoader.Loaded loaded = NodeProcess.configLoader().load(file, overrides);
             if (loaded.warnings().contains(ZooKeeperFile.EXPLANATION))
                 throw new CommandException(ZooKeeperFile.EXPLANATION);
-            if (isDryRun && !isUndo)
-                new LoginChecks(loaded.config()).run();
+            if (isDryRun && !isUndo) {
+                new LoginChecks(loaded.config(), OsDisk.INSTANCE).run();
+                KeyStoreChecks.run(loaded.config());
+            }
             Adoption adoption = new Adoption(OsDisk.INSTANCE, loaded.config(), line -> {
                 err().println(line);
                 err().flush();

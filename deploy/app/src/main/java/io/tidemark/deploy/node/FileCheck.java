@@ -7,9 +7,11 @@ import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.NodeKeys;
 import io.tidemark.common.config.key.Secret;
 import io.tidemark.common.config.key.Status;
+import io.tidemark.common.text.Blanks;
 import io.tidemark.common.text.Printable;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -39,7 +41,8 @@ record FileCheck(boolean valid, List<Line> keys, List<Default> changedDefaults, 
         List<Line> lines = file.entries().entrySet().stream().map(entry -> {
             String name = entry.getKey();
             Optional<ConfigKey<?>> key = DynamicConfigKeys.BROKER.find(name);
-            String verdict = refused.contains(name) ? "refused" : file.ignored().contains(name) ? "ignored"
+            String verdict = refused.contains(name) || isUnusableStore(entry, file.problems()) ? "refused"
+                    : file.ignored().contains(name) ? "ignored"
                     : key.map(ConfigKey::status).map(Status::label).orElse("passed on");
             return new Line(name,
                     key.filter(each -> !each.isSecret()).isPresent() ? entry.getValue() : Secret.HIDDEN,
@@ -54,6 +57,13 @@ record FileCheck(boolean valid, List<Line> keys, List<Default> changedDefaults, 
         return messages.stream()
                 .flatMap(each -> BETWEEN_WORDS.splitAsStream(each).filter(names::contains).limit(1))
                 .collect(Collectors.toSet());
+    }
+
+    /** The problem of a key store or trust store names its file, and not its key. */
+    private static boolean isUnusableStore(Map.Entry<String, String> line, List<String> problems) {
+        String file = Blanks.strip(line.getValue());
+        return line.getKey().endsWith("store.location") && !file.isEmpty()
+                && problems.stream().anyMatch(each -> each.contains(" " + file));
     }
 
     private static List<Default> changedDefaults(Set<String> names) {

@@ -1,5 +1,6 @@
 package io.tidemark.deploy.node;
 
+import io.tidemark.broker.node.KeyStoreChecks;
 import io.tidemark.broker.node.SecurityGuard;
 import io.tidemark.cli.ConsoleCommand;
 import io.tidemark.common.admin.CommandException;
@@ -48,7 +49,8 @@ public final class NodeCommand extends ConsoleCommand {
         if (container != null)
             container.configure(file, overrides);
         FileCheck check = FileCheck.of(NodeProcess.configLoader().check(file, overrides, config -> {
-            new LoginChecks(config).run();
+            new LoginChecks(config, OsDisk.INSTANCE).run();
+            KeyStoreChecks.run(config);
             new SecurityGuard(config, OsDisk.INSTANCE).check();
             new SingleNodeHistory(StateFolder.ofProcess(), file, overrides, config).check();
         }));

@@ -3,18 +3,23 @@ package io.tidemark.deploy.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.common.config.ZooKeeperFile;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
 import io.tidemark.deploy.Tidemark;
+import io.tidemark.deploy.security.ClusterFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FileCheckTest {
     private static final String WITH_SASL = """
@@ -96,6 +101,66 @@ class FileCheckTest {
         assertThat(run(WITH_SASL + line, "node", "--check")).isOne();
         assertThat(run(WITH_SASL + line, "adopt", "--dry-run")).isOne();
         assertThat(output.toString()).containsSubsequence(problem, "would refuse", problem);
+    }
+
+    /** Returns the lines of a node with TLS whose files are all there. */
+    private String secured() throws Exception {
+        ClusterFiles.writeLocal(directory.resolve("security"), List.of(9092), SystemClock.INSTANCE,
+                SystemRandomness.INSTANCE);
+        return Files.readString(directory.resolve("security/node-1/server.properties"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ssl.keystore.location,absent", "ssl.truststore.location,absent", "ssl.keystore.location,security",
+        "ssl.keystore.location,security/ca.pem", "listener.name.clients.ssl.truststore.location,absent",
+        "listener.name.controller.ssl.keystore.location,absent"})
+    void aStoreThatAStartCannotLoadIsRefused(String key, String file) throws Exception {
+        assertThat(run(secured() + key + "=" + directory.resolve(file), "node", "--check")).isOne();
+
+        assertThat(output.toString().replaceAll(" +", " ")).contains(key + " refused", "Failed to load the keys");
+    }
+
+    @Test
+    void storesThatAStartLoadsOrDoesNotUseAreAccepted() throws Exception {
+        assertThat(run(secured(), "node", "--check")).as("%s", output).isZero();
+        assertThat(run("ssl.keystore.location=absent", "node", "--check")).as("%s", output).isZero();
+    }
+
+    @Test
+    void theStoresOfAControllerAreLoadedToo() throws Exception {
+        assertThat(run("""
+                process.roles=controller
+                listeners=CONTROLLER://localhost:9093
+                listener.security.protocol.map=CONTROLLER:SSL
+                controller.quorum.voters=1@localhost:9093
+                ssl.keystore.location=absent.p12
+                ssl.truststore.location=absent.p12
+                """, "node", "--check")).isOne();
+
+        assertThat(output.toString()).contains("absent.p12 is missing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"""
+            listener.name.out.sasl.enabled.mechanisms=OAUTHBEARER
+            sasl.oauthbearer.jwks.endpoint.url=file://%s""", """
+            listener.name.out.sasl.enabled.mechanisms=GSSAPI
+            listener.name.out.gssapi.sasl.jaas.config=com.sun.security.auth.module.Krb5LoginModule required \
+            useKeyTab=true keyTab="%s";""", """
+            sasl.mechanism.controller.protocol=OAUTHBEARER
+            listener.security.protocol.map=IN:SASL_PLAINTEXT,OUT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT
+            listener.name.controller.oauthbearer.sasl.jaas.config=\
+            org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;
+            sasl.oauthbearer.token.endpoint.url=file:%s"""})
+    void theFilesOfLoginsMustBeReadable(String template) throws IOException {
+        Path file = directory.resolve("named");
+        String lines = WITH_SASL + template.replace("%s", file.toString());
+
+        assertThat(run(lines, "node", "--check")).isOne();
+        assertThat(output.toString()).contains(file + " does not exist");
+
+        Files.writeString(file, "{}");
+        assertThat(run(lines, "node", "--check")).as("%s", output).isZero();
     }
 
     @Test

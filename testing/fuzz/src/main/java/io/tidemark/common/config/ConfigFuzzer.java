@@ -95,7 +95,7 @@ public final class ConfigFuzzer implements FuzzTarget {
         try {
             PropertiesText.parse(ByteBuffer.wrap(input)).entries().forEach(ConfigFuzzer::checkDynamic);
             config = loader.parse(ByteBuffer.wrap(input)).config();
-            new LoginChecks(config).run();
+            new LoginChecks(config, new SimulatedDisk(0)).run();
         } catch (ConfigException e) {
             assertThat(e.problems()).isNotEmpty();
             return false;

@@ -40,7 +40,7 @@ abstract class SafetyCommand extends ConnectingCommand {
 
     private List<String> ask() {
         try {
-            return options.query(client -> reasonsAgainst(new SafetyReader(client)));
+            return options.diagnose(client -> reasonsAgainst(new SafetyReader(client)));
         } catch (CommandException e) {
             return List.of("The state of the cluster is unknown: " + e.getMessage());
         }

@@ -119,8 +119,9 @@ public final class ClusterClient implements AutoCloseable {
         if (purpose == ClientPurpose.CHANGE)
             forAdmin.putAll(ClientTimeouts.forChange(forAdmin, settings));
         try {
-            Optional<Node> first = purpose != ClientPurpose.GENERAL && servers.contains(",")
-                    ? responsive(servers, settings) : Optional.empty();
+            // Even a single server tells the admin client of all brokers, of which it would choose any.
+            Optional<Node> first = purpose == ClientPurpose.DIAGNOSIS
+                    || (purpose == ClientPurpose.CHANGE && servers.contains(",")) ? responsive(servers, settings) : Optional.empty();
             first.ifPresent(each -> forAdmin.replace(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
                     Utils.formatAddress(each.host(), each.port())));
             RequestedRight requested = new RequestedRight();

@@ -1,5 +1,7 @@
 package io.tidemark.common.admin.cluster;
 
+import io.tidemark.common.status.NodeStatusApi;
+import io.tidemark.common.status.NodeStatusResponse;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -20,7 +22,7 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.utils.Utils;
 
-/** A broker with the id 1 that serves ApiVersions, Metadata without topics, and one more API. */
+/** A broker with the id 1 that serves ApiVersions, Metadata without topics, its id in NodeStatus, and one more API. */
 public final class PlayedBroker implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
     private final List<Node> others;
@@ -55,16 +57,25 @@ public final class PlayedBroker implements AutoCloseable {
             DataOutputStream out = new DataOutputStream(connection.getOutputStream());
             while (true) {
                 ByteBuffer request = ByteBuffer.wrap(in.readNBytes(in.readInt()));
-                RequestHeader header = RequestHeader.parse(request);
-                ByteBuffer response = RequestUtils.serialize(header.toResponseHeader().data(),
-                        header.toResponseHeader().headerVersion(), respond(header, request),
-                        header.apiVersion());
+                ByteBuffer response = request.getShort(0) == NodeStatusApi.KEY ? status() : respond(request);
                 out.writeInt(response.remaining());
                 out.write(Utils.toArray(response));
             }
         } catch (IOException end) {
             // The test is over, or the client has closed the connection.
         }
+    }
+
+    /** The correlation id, which is 0, precedes the status. */
+    private ByteBuffer status() {
+        byte[] status = NodeStatusResponse.newBuilder().setNodeId(node().id()).build().toByteArray();
+        return ByteBuffer.allocate(Integer.BYTES + status.length).putInt(0).put(status).flip();
+    }
+
+    private ByteBuffer respond(ByteBuffer request) {
+        RequestHeader header = RequestHeader.parse(request);
+        return RequestUtils.serialize(header.toResponseHeader().data(), header.toResponseHeader().headerVersion(),
+                respond(header, request), header.apiVersion());
     }
 
     private ApiMessage respond(RequestHeader header, ByteBuffer body) {

@@ -63,6 +63,21 @@ class ResponsiveServerTest {
     }
 
     @Test
+    void aDiagnosisBeginsAtItsOnlyBootstrapServerWhileAllOthersHang() throws Exception {
+        try (ServerSocket stuck = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                PlayedBroker broker = new PlayedBroker(
+                        IntStream.range(2, 100)
+                                .mapToObj(id -> new Node(id, "127.0.0.1", stuck.getLocalPort())).toList(),
+                        ApiKeys.DESCRIBE_CLUSTER,
+                        (_, _) -> new DescribeClusterResponseData().setClusterId("played"));
+                ClusterClient client = ClusterClient.connect(
+                        Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, broker.address()),
+                        ClusterClient.ClientPurpose.DIAGNOSIS)) {
+            assertThat(client.clusterId()).isEqualTo("played");
+        }
+    }
+
+    @Test
     void serversBeyondTheBoundAreNotAsked() throws InterruptedException {
         assertThat(ResponsiveServer.among(SERVERS,
                 each -> each.equals(SERVERS.getLast()) ? answered(each, true) : SILENT)).isEmpty();

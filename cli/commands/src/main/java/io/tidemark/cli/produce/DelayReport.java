@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when to say that records wait for their acknowledgement, and why: once some seconds have passed without one,
- * and again when the reason changes. Owned by one thread.
+ * and again when the reason changes. Owned by one thread, except for {@link #cause}.
  */
 final class DelayReport {
     /** An election of a leader takes about two seconds at most; what lasts longer needs an explanation. */
@@ -33,6 +33,7 @@ final class DelayReport {
     private long acknowledged;
     private long progressNanos;
     private @Nullable String reported;
+    private volatile List<HealthFinding> lastOutages = List.of();
 
     DelayReport(String topic, Clock clock, TopicCheck check) {
         this.topic = topic;
@@ -47,6 +48,7 @@ final class DelayReport {
             acknowledged = nowAcknowledged;
             progressNanos = clock.monotonicNanos();
             reported = null;
+            lastOutages = List.of();
             return Optional.empty();
         }
         long delayMs = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - progressNanos);
@@ -58,12 +60,13 @@ final class DelayReport {
         String text;
         try {
             List<HealthFinding> outages = check.outages();
+            if (!outages.isEmpty())
+                lastOutages = outages;
             reason = outages.stream().map(each -> each.code() + each.brokers() + each.partitions().examples())
                     .collect(Collectors.joining());
             text = outages.isEmpty()
                     ? "The partitions of " + topic + " can be written, so their brokers may be busy."
-                    : outages.stream().limit(MAX_FINDINGS).map(HealthFinding::text)
-                            .collect(Collectors.joining(" "));
+                    : text(outages);
         } catch (CommandException e) {
             reason = "unreadable";
             text = e.getMessage() + ".";
@@ -74,5 +77,20 @@ final class DelayReport {
         return Optional.of("%s for %s without an acknowledgement; still waiting. %s".formatted(
                 ConsoleText.count(waiting, "record") + (waiting == 1 ? " has waited" : " have waited"),
                 Wording.duration(delayMs), text));
+    }
+
+    /** Returns why records have timed out: the outages seen while they waited, or else the present ones. May block. */
+    Optional<String> cause() {
+        try {
+            List<HealthFinding> seen = lastOutages;
+            List<HealthFinding> outages = seen.isEmpty() ? check.outages() : seen;
+            return outages.isEmpty() ? Optional.empty() : Optional.of(text(outages));
+        } catch (CommandException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static String text(List<HealthFinding> outages) {
+        return outages.stream().limit(MAX_FINDINGS).map(HealthFinding::text).collect(Collectors.joining(" "));
     }
 }

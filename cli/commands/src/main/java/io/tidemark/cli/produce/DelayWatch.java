@@ -8,6 +8,7 @@ import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.system.SystemClock;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -37,6 +38,11 @@ final class DelayWatch implements AutoCloseable {
         thread.setDaemon(true);
         thread.start();
         return watch;
+    }
+
+    /** Returns the sentences that say why records have timed out, if that is known. */
+    Optional<String> cause() {
+        return report.cause();
     }
 
     private void run() {

@@ -168,8 +168,8 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
                     new TimestampCheck(settings, acceptsAnyTimestamp, SystemClock.INSTANCE), err(),
                     afterWrites);
             try (GracefulShutdown _ = new GracefulShutdown(run::stop, Duration.ZERO);
-                    DelayWatch _ = DelayWatch.start(clusterClient, to.name(), sender, err())) {
-                return run.run(clusterClient, converter);
+                    DelayWatch delays = DelayWatch.start(clusterClient, to.name(), sender, err())) {
+                return run.run(clusterClient, converter, delays);
             }
         }
     }

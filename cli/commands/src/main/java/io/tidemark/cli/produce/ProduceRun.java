@@ -14,8 +14,10 @@ import io.tidemark.common.text.TextEncoding;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Optional;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
@@ -48,14 +50,14 @@ final class ProduceRun {
     }
 
     /** Returns the exit code. */
-    int run(ClusterClient clusterClient, LineConverter converter) throws CommandException {
+    int run(ClusterClient clusterClient, LineConverter converter, DelayWatch delays) throws CommandException {
         String problem = sendAll(converter);
         placing.release();
         sender.finish();
         if (sender.isStopped())
             return 1;
         try {
-            return conclude(clusterClient, problem);
+            return conclude(clusterClient, delays, problem);
         } finally {
             runAfterWrites();
         }
@@ -109,13 +111,14 @@ final class ProduceRun {
             err.println(currentLine() + " is not in UTF-8 and is written byte for byte; " + TextFile.CONVERT);
     }
 
-    private int conclude(ClusterClient clusterClient, @Nullable String problem) throws CommandException {
+    private int conclude(ClusterClient clusterClient, DelayWatch delays, @Nullable String problem)
+            throws CommandException {
         placing.printWarnings();
         timestamps.summary().ifPresent(total -> err.println("Warning: " + total));
         Failure failure = sender.failure();
         if (failure != null)
             throw new CommandException(lines.describe(failure.line()) + " " + failure.outcome() + ": "
-                    + reason(clusterClient, failure.cause()) + "; " + acknowledged(), failure.cause());
+                    + reason(clusterClient, delays, failure.cause()) + "; " + acknowledged(), failure.cause());
         placing.report().notes().forEach(err::println);
         if (problem != null)
             throw new CommandException(problem + "; " + acknowledged());
@@ -127,7 +130,10 @@ final class ProduceRun {
         return 0;
     }
 
-    private static String reason(ClusterClient clusterClient, Exception cause) {
+    private static String reason(ClusterClient clusterClient, DelayWatch delays, Exception cause) {
+        Optional<String> outage = cause instanceof TimeoutException ? delays.cause() : Optional.empty();
+        if (outage.isPresent())
+            return "it timed out (" + ConsoleText.sanitize(outage.get()) + ")";
         return cause instanceof RecordTooLargeException
                 ? "it is larger than the topic's max.message.bytes"
                 : String.valueOf(clusterClient.failure(cause).getMessage());

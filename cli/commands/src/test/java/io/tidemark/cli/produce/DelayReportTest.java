@@ -59,4 +59,19 @@ class DelayReportTest {
         assertThat(unreadable.update(1, 0)).hasValueSatisfying(text -> assertThat(text)
                 .startsWith("1 record has waited").endsWith("Nobody answers."));
     }
+
+    @Test
+    void theCauseOfATimeoutOutlastsTheOutageButNotTheNextAcknowledgement() {
+        outages = List.of(outage("noLeader"));
+        assertThat(report.cause()).hasValue("It is noLeader.");
+        pass(DelayReport.PATIENCE_MS);
+        assertThat(report.update(5, 0)).isPresent();
+
+        outages = List.of();
+        assertThat(report.update(5, 0)).isPresent();
+        assertThat(report.cause()).hasValue("It is noLeader.");
+
+        assertThat(report.update(5, 1)).isEmpty();
+        assertThat(report.cause()).isEmpty();
+    }
 }

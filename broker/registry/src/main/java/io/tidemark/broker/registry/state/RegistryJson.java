@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.common.schema.bounded.JsonErrors;
 import java.io.UncheckedIOException;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -47,7 +48,7 @@ public final class RegistryJson {
             throw RegistryError.TOO_LARGE.exception(
                     "The JSON may have at most %d tokens, nested %d deep.".formatted(MAX_TOKENS, MAX_DEPTH));
         } catch (JsonProcessingException e) {
-            throw RegistryError.BAD_REQUEST.exception("Malformed JSON: " + e.getOriginalMessage());
+            throw RegistryError.BAD_REQUEST.exception("Malformed JSON: " + JsonErrors.reason(e));
         }
     }
 

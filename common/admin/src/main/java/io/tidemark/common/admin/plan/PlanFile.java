@@ -8,6 +8,7 @@ import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.JsonLines.Inline;
 import io.tidemark.common.admin.text.PartitionJson;
 import io.tidemark.common.admin.text.TextFile;
+import io.tidemark.common.schema.bounded.JsonErrors;
 import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,7 +62,7 @@ public final class PlanFile {
         try {
             return parse(TextFile.read(file, MAX_BYTES));
         } catch (JsonProcessingException e) {
-            throw new CommandException(file + " is not a valid plan: " + e.getOriginalMessage(), e);
+            throw new CommandException(file + " is not a valid plan: " + JsonErrors.reason(e), e);
         } catch (IOException e) {
             throw TextFile.failure(file, e);
         }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.schema.bounded.JsonErrors;
 import io.tidemark.common.text.JsonKeys;
 import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
@@ -64,7 +65,7 @@ public final class RecordJsonParser {
             throw new MalformedLine("ends within its JSON object: write each object on a line of its own, "
                     + "as 'jq -c .' does");
         } catch (JsonProcessingException e) {
-            throw new MalformedLine("is not valid JSON: " + e.getOriginalMessage());
+            throw new MalformedLine("is not valid JSON: " + JsonErrors.reason(e));
         } catch (IOException | IllegalArgumentException e) {
             throw new MalformedLine("is not a valid record: " + e.getMessage());
         }

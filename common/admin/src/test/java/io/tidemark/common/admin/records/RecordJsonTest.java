@@ -123,4 +123,10 @@ class RecordJsonTest {
         assertThat(RecordJsonParser.parse("t", line, Set.of(RecordPart.VALUE)).value())
                 .asString(StandardCharsets.UTF_8).isEqualTo("{\"a\":NaN,\"b\":[-Infinity]}");
     }
+
+    @Test
+    void theAdviceForNanIsToQuoteIt() {
+        assertThatThrownBy(() -> RecordJsonParser.parse("t", "{\"value\":{\"a\":NaN}}".getBytes(StandardCharsets.UTF_8),
+                Set.of())).hasMessageEndingWith("NaN is not a number in JSON; write it in quotes");
+    }
 }

@@ -18,7 +18,6 @@ import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.schema.SchemaSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.regex.Pattern;
 
 /** Reads JSON with exact numbers, within limits on its depth and size. */
 public final class JsonTrees {
@@ -31,8 +30,6 @@ public final class JsonTrees {
     /** The most values of a schema together with its references, whose trees are all in memory at once. */
     private static final int MAX_SCHEMA_VALUES = 200_000;
     private static final int MAX_EXCERPT_CHARS = 200;
-    private static final Pattern LIBRARY_DETAILS = Pattern.compile(", from `[^`]*`|Source: REDACTED[^;]*; "
-            + "|: enable `[^`]*` to allow| \\(not recognized as one since Feature [^)]*\\)");
     private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder()
             .maxNestingDepth(SchemaLimits.MAX_DEPTH).maxTokenCount(MAX_TOKENS).maxNumberLength(MAX_DIGITS)
             .build();
@@ -128,7 +125,7 @@ public final class JsonTrees {
     private static String describe(Exception failure) {
         if (!(failure instanceof JsonProcessingException json))
             return excerpt(String.valueOf(failure.getMessage()));
-        String cause = excerpt(LIBRARY_DETAILS.matcher(json.getOriginalMessage()).replaceAll(""));
+        String cause = excerpt(JsonErrors.reason(json));
         JsonLocation at = json.getLocation();
         return at == null ? cause : cause + " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
     }

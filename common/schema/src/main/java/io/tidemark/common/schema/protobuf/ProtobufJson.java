@@ -17,6 +17,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.util.JsonFormat;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.SchemaLimits;
+import io.tidemark.common.schema.bounded.JsonErrors;
 import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -107,7 +108,7 @@ final class ProtobufJson {
             parser.merge(mapDecimals(type, tree, ProtobufJson::decimalMessage).toString(), message);
             return message.build().toByteString();
         } catch (JsonProcessingException e) {
-            throw new InvalidPayloadException("Invalid JSON: " + e.getOriginalMessage(), e);
+            throw new InvalidPayloadException("Invalid JSON: " + JsonErrors.reason(e), e);
         } catch (IOException | RuntimeException e) {
             throw new InvalidPayloadException(
                     "The JSON does not match '" + type.getFullName() + "': " + e.getMessage(), e);

@@ -109,6 +109,7 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
                 RegistryClient registry = decoding.open(options)) {
             List<TopicPartition> partitions = TopicPartitions.read(clusterClient, topic,
                     partition == null ? List.of() : List.of(partition), AclOperation.READ);
+            TopicDeletion deletion = new TopicDeletion(clusterClient, clusterClient.topic(topic, AclOperation.READ));
             LogOffsets offsets = new LogOffsets(clusterClient, isolation);
             boolean hasEnd = untilEnd || until != null;
             if (hasEnd && !spec.commandLine().getParseResult().hasMatchedOption("--isolation"))
@@ -117,7 +118,7 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
                     ? offsets.at(until == null ? End.LATEST : until, partitions) : Map.of();
             ConsumeLimits limits = new ConsumeLimits(max, timeout, hasEnd ? ends : Map.of());
             Consumer<byte[], byte[]> consumer = clusterClient.consumer(requiredConfig(), DEFAULTS);
-            ConsumeLoop loop = new ConsumeLoop(consumer, printer(registry), out(), limits,
+            ConsumeLoop loop = new ConsumeLoop(consumer, printer(registry), out(), limits, deletion::check,
                     SystemClock.INSTANCE);
             try {
                 Map<TopicPartition, Long> positions = group != null ? Map.of()
@@ -129,8 +130,10 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
                         loop.readInGroup(listener -> consumer.subscribe(List.of(topic), listener), true);
                 }
             } catch (KafkaException e) {
-                throw clusterClient.failure(e);
+                if (!deletion.check())
+                    throw clusterClient.failure(e);
             }
+            deletion.requireNone();
         }
         return 0;
     }

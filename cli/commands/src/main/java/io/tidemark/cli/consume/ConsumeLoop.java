@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -23,19 +24,31 @@ public final class ConsumeLoop {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
+    /** While no records arrive, the time between two checks whether the topic still exists. */
+    private static final Duration DELETION_CHECK = Duration.ofSeconds(2);
+
     private final Consumer<byte[], byte[]> consumer;
     private final RecordPrinter printer;
     private final PrintWriter out;
     private final ConsumeLimits limits;
+    private final BooleanSupplier isTopicDeleted;
     private final Clock clock;
     private long printed;
     private long lastRecordNanos;
+    private long lastCheckNanos;
     private @Nullable CommandException failure;
     private volatile boolean isStopped;
 
     /** Creates the loop; its first run closes the consumer. */
     public ConsumeLoop(Consumer<byte[], byte[]> consumer, RecordPrinter printer, PrintWriter out,
             ConsumeLimits limits, Clock clock) {
+        this(consumer, printer, out, limits, () -> false, clock);
+    }
+
+    /** @param isTopicDeleted ends the loop, and prevents further commits; may block */
+    ConsumeLoop(Consumer<byte[], byte[]> consumer, RecordPrinter printer, PrintWriter out, ConsumeLimits limits,
+            BooleanSupplier isTopicDeleted, Clock clock) {
+        this.isTopicDeleted = isTopicDeleted;
         this.consumer = consumer;
         this.printer = printer;
         this.out = out;
@@ -76,7 +89,7 @@ public final class ConsumeLoop {
     public void readInGroup(java.util.function.Consumer<ConsumerRebalanceListener> subscribe,
             boolean isCommitting) throws CommandException {
         read(() -> {
-            PeriodicCommits commits = new PeriodicCommits(consumer, clock);
+            PeriodicCommits commits = new PeriodicCommits(consumer, isTopicDeleted, clock);
             subscribe.accept(commits);
             run(isCommitting ? commits::printed : _ -> {});
             commits.finish();
@@ -101,6 +114,7 @@ public final class ConsumeLoop {
      */
     void run(java.util.function.Consumer<Map<TopicPartition, OffsetAndMetadata>> onPrinted) {
         lastRecordNanos = clock.monotonicNanos();
+        lastCheckNanos = lastRecordNanos;
         while (!isOver()) {
             ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
             Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
@@ -116,7 +130,17 @@ public final class ConsumeLoop {
             onPrinted.accept(next);
             if (!records.isEmpty())
                 lastRecordNanos = clock.monotonicNanos();
+            else
+                stopIfDeleted();
         }
+    }
+
+    private void stopIfDeleted() {
+        if (clock.monotonicNanos() - Math.max(lastRecordNanos, lastCheckNanos) < DELETION_CHECK.toNanos())
+            return;
+        if (isTopicDeleted.getAsBoolean())
+            stop();
+        lastCheckNanos = clock.monotonicNanos();
     }
 
     private void print(TopicPartition partition, ConsumerRecords<byte[], byte[]> records,

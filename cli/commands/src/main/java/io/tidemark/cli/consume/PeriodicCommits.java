@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -20,12 +21,14 @@ final class PeriodicCommits implements ConsumerRebalanceListener {
     private static final int ATTEMPTS = 5;
 
     private final Consumer<byte[], byte[]> consumer;
+    private final BooleanSupplier isTopicDeleted;
     private final Clock clock;
     private final Map<TopicPartition, OffsetAndMetadata> pending = new HashMap<>();
     private long lastNanos;
 
-    PeriodicCommits(Consumer<byte[], byte[]> consumer, Clock clock) {
+    PeriodicCommits(Consumer<byte[], byte[]> consumer, BooleanSupplier isTopicDeleted, Clock clock) {
         this.consumer = consumer;
+        this.isTopicDeleted = isTopicDeleted;
         this.clock = clock;
         this.lastNanos = clock.monotonicNanos();
     }
@@ -56,7 +59,7 @@ final class PeriodicCommits implements ConsumerRebalanceListener {
     }
 
     private void commit() {
-        if (!pending.isEmpty())
+        if (!pending.isEmpty() && !isTopicDeleted.getAsBoolean())
             consumer.commitSync(Map.copyOf(pending));
         pending.clear();
     }

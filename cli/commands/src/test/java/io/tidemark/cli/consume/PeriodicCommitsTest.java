@@ -18,7 +18,8 @@ class PeriodicCommitsTest {
 
     private final SimulatedClock clock = new SimulatedClock();
     private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("earliest");
-    private final PeriodicCommits commits = new PeriodicCommits(consumer, clock);
+    private boolean isTopicDeleted;
+    private final PeriodicCommits commits = new PeriodicCommits(consumer, () -> isTopicDeleted, clock);
 
     @BeforeEach
     void join() {
@@ -59,6 +60,17 @@ class PeriodicCommitsTest {
         print(7);
         commits.onPartitionsLost(List.of(PARTITION));
         commits.finish();
+        assertThat(committed()).isNull();
+    }
+
+    @Test
+    void nothingIsCommittedForADeletedTopic() {
+        print(7);
+        isTopicDeleted = true;
+
+        commits.onPartitionsRevoked(List.of(PARTITION));
+        commits.finish();
+
         assertThat(committed()).isNull();
     }
 }

@@ -22,10 +22,14 @@ import picocli.CommandLine.Option;
         + "unavailable replicas have are lost permanently, even if those replicas return. "
         + "Requires --yes.", footer = {
             "", "Examples:", "  tidemark elect unclean --topic orders --dry-run",
-            "  tidemark elect unclean --topic orders --partition 0 --yes"})
+            "  tidemark elect unclean --topic orders --partition 0 --yes",
+            "  tidemark elect unclean --all-topics --dry-run"})
 final class ElectUncleanCommand extends ConnectingCommand {
     @Mixin
     private PartitionOptions partitions;
+
+    @Option(names = "--all-topics", description = "All partitions without a leader, also those of internal topics.")
+    private boolean isForAllTopics;
 
     @Option(names = "--dry-run", description = "Show the partitions without a leader, but run no election.")
     private boolean dryRun;
@@ -38,8 +42,8 @@ final class ElectUncleanCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        if (partitions.topic == null)
-            throw usageError("Specify a topic with --topic");
+        if (isForAllTopics == (partitions.topic != null))
+            throw usageError("Specify either --topic TOPIC or --all-topics");
         try (ClusterClient clusterClient = options.connectForChange()) {
             List<Candidate> candidates = partitions.read(clusterClient, spec.commandLine()).stream()
                     .filter(each -> !each.hasLeader()).toList();
@@ -78,10 +82,10 @@ final class ElectUncleanCommand extends ConnectingCommand {
         List<Outcome> failed = outcomes.stream().filter(each -> !each.isElected()).toList();
         if (!failed.isEmpty())
             throw new CommandException(
-                    "Still without a leader: %s of %s, such as partition %d (%s)".formatted(
+                    "Still without a leader: %s of %s, such as %s (%s)".formatted(
                             ConsoleText.number(failed.size()),
                             ConsoleText.count(outcomes.size(), "partition"),
-                            failed.getFirst().candidate().partition().partition(),
+                            failed.getFirst().candidate().partition(),
                             failed.getFirst().problem().orElse("")));
         err().println(ConsoleText.count(outcomes.size(), "partition") + " got a leader");
     }

@@ -102,7 +102,7 @@ record InheritedSettings(List<Map<String, String>> files) {
     }
 
     private boolean isUnanimous(String key) {
-        return files.stream().map(each -> each.get(key)).distinct().count() == 1;
+        return files.stream().map(each -> Optional.ofNullable(each.get(key))).distinct().count() == 1;
     }
 
     private static String keyOf(String generatedLine) {

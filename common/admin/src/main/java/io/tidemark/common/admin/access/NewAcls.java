@@ -21,7 +21,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 public final class NewAcls {
     private NewAcls() {}
 
-    /** Returns an ACL without the blanks that were typed around its parts, and refuses one that can match no request. */
+    /** Returns an ACL without blanks around its parts, and refuses one that can match no request. */
     public static AclBinding checked(AclBinding typed) throws CommandException {
         AccessControlEntry entry = typed.entry();
         ResourcePattern pattern = typed.pattern();
@@ -45,7 +45,8 @@ public final class NewAcls {
 
     /** A principal of another type than User may be that of a plug-in, so it only gets a warning. */
     private static Optional<String> problem(AclBinding acl) {
-        return AclValidation.problem(StandardAcl.of(CreateAclsRequest.aclCreation(acl).setPrincipal(UserNames.principal(UserNames.EVERY_USER))));
+        return AclValidation.problem(StandardAcl
+                .of(CreateAclsRequest.aclCreation(acl).setPrincipal(UserNames.principal(UserNames.EVERY_USER))));
     }
 
     /** Returns a sentence for each reason why some of the ACLs may apply to nobody. */

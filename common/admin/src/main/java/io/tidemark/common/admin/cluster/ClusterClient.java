@@ -121,7 +121,8 @@ public final class ClusterClient implements AutoCloseable {
         try {
             // Even a single server tells the admin client of all brokers, of which it would choose any.
             Optional<Node> first = purpose == ClientPurpose.DIAGNOSIS
-                    || (purpose == ClientPurpose.CHANGE && servers.contains(",")) ? responsive(servers, settings) : Optional.empty();
+                    || (purpose == ClientPurpose.CHANGE && servers.contains(","))
+                            ? responsive(servers, settings) : Optional.empty();
             first.ifPresent(each -> forAdmin.replace(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG,
                     Utils.formatAddress(each.host(), each.port())));
             RequestedRight requested = new RequestedRight();

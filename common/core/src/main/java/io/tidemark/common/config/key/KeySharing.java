@@ -21,7 +21,8 @@ public enum KeySharing {
 
     private static final Pattern DIFFERING_NAMES = Pattern.compile(String.join("|", "listener\\..*",
             "(controller|metadata|socket|queued|memory|config)\\..*", "max\\.connection.*",
-            "log\\.dir\\..*", ".*\\.throttled\\.rate", "num\\.(shards|replica\\.fetchers)", ".*\\.thread.*", ".*\\.bytes\\.per\\.second",
+            "log\\.dir\\..*", ".*\\.throttled\\.rate", "num\\.(shards|replica\\.fetchers)",
+            ".*\\.thread.*", ".*\\.bytes\\.per\\.second",
             ".*\\.(buffer|cache)\\..*", ".*\\.class\\.path", "http\\.allowed\\.hosts", "console\\.public\\.url",
             "sasl\\.jaas\\.config", "sasl\\.oauthbearer\\.client\\.credentials\\..*"));
 

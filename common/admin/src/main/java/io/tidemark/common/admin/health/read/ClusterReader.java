@@ -153,7 +153,7 @@ public final class ClusterReader {
         }
     }
 
-    /** The configs that should be equal, by broker; a broker that does not respond, or does not permit it, is absent. */
+    /** The configs that should be equal, by broker; one that does not respond, or does not permit it, is absent. */
     private Map<Integer, Map<String, ConfigEntry>> settings(List<Node> brokers) {
         Map<Integer, Map<String, ConfigEntry>> settings = new HashMap<>();
         if (brokers.size() < 2)

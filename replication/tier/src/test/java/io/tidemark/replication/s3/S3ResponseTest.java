@@ -142,6 +142,16 @@ class S3ResponseTest {
     }
 
     @Test
+    void aDeletionIsNotQuietSinceSomeStoresThenConfirmNothing() throws IOException {
+        try (ScriptedServer server = new ScriptedServer(
+                Response.ok("<DeleteResult><Deleted><Key>a</Key></Deleted></DeleteResult>"))) {
+            run(store -> store.delete(List.of("a")), server);
+
+            assertThat(server.lastBody()).contains("<Quiet>false</Quiet>");
+        }
+    }
+
+    @Test
     void anErrorInTheBodyOfASuccessIsRetried() throws IOException {
         Response failed = Response.error(200, "InternalError").with("ETag", "a");
         assertThat(run(put(SMALL), failed, stored(SMALL))).isEqualTo(2);

@@ -52,6 +52,7 @@ final class ScriptedServer implements AutoCloseable {
     private final AtomicInteger plainPuts = new AtomicInteger();
     private final HttpServer server;
     private volatile String lastAuthorization = "";
+    private volatile byte[] lastBody = {};
     private volatile boolean readsBodies = true;
 
     ScriptedServer(Response... responses) throws IOException {
@@ -78,7 +79,7 @@ final class ScriptedServer implements AutoCloseable {
                 && !exchange.getRequestHeaders().containsKey("If-None-Match"))
             plainPuts.incrementAndGet();
         if (readsBodies)
-            exchange.getRequestBody().readAllBytes();
+            lastBody = exchange.getRequestBody().readAllBytes();
         byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
         response.headers().forEach(exchange.getResponseHeaders()::set);
         exchange.sendResponseHeaders(response.status(), body.length + response.missingBytes());
@@ -93,6 +94,10 @@ final class ScriptedServer implements AutoCloseable {
 
     String lastAuthorization() {
         return lastAuthorization;
+    }
+
+    String lastBody() {
+        return new String(lastBody, StandardCharsets.UTF_8);
     }
 
     /** How many requests had the header {@code Expect}. */

@@ -116,7 +116,7 @@ final class BackupJobs {
         JobQueue queue = queueOf(BackupRequest.OperationCase.CREATE);
         if (schedule.isDue() && queue.running().isEmpty())
             queue.start(context.broker().randomness().nextLong(),
-                    job -> forks.after(schedule.create(job, false)));
+                    job -> forks.after(schedule.createDue(job)));
         JobQueue surveys = queueOf(BackupRequest.OperationCase.STATUS);
         if (schedule.coordinatorId() == context.brokerId() && forks.isDue() && surveys.running().isEmpty())
             surveys.start(context.broker().randomness().nextLong(),
@@ -139,7 +139,7 @@ final class BackupJobs {
         PointSelection selection = new PointSelection(context.catalog(), context.image());
         return switch (request.getOperationCase()) {
             case LIST -> selection.list(request.getList().getLimit(), context.newWindow());
-            case CREATE -> forks.after(schedule.create(job, request.getCreate().getFull()));
+            case CREATE -> forks.after(schedule.createRequested(job, request.getCreate().getFull()));
             case EXPIRE -> schedule.expire(job, request.getExpire().getDryRun());
             case VERIFY -> forks.after(verify(job, selection.toVerify(request.getVerify())));
             case RESTORE -> forks.after(restore(request, job));

@@ -17,8 +17,9 @@ import io.tidemark.common.port.Disk;
 import io.tidemark.common.status.ExpirySummary;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import org.apache.kafka.common.Uuid;
 
 /** Decides what may leave the store, after a point and after a failed attempt. Used by the jobs of one queue. */
 final class PointRetention {
@@ -34,9 +35,9 @@ final class PointRetention {
     private final PointAges ages;
     private final PointSchedule.Verification verification;
     private final long retentionMs;
+    private final DiscardPace discards;
     private long nextExpiryMs;
     private long nextRescueMs;
-    private @Nullable PointName discarded;
     private volatile String notice = "";
 
     PointRetention(BackupContext context, BrokerSteps brokers, PointAges ages,
@@ -48,6 +49,12 @@ final class PointRetention {
         retentionMs = context.config(BackupKeys.BACKUP_RETENTION_MS);
         nextExpiryMs = context.clock().monotonicMs();
         nextRescueMs = nextExpiryMs;
+        discards = new DiscardPace(context.clock());
+    }
+
+    /** Called before the attempts at a point that an operator has asked for. */
+    void onRequest() {
+        discards.onRequest();
     }
 
     /** Why the last expiry has kept points beyond the configured time; empty if it has not. On any thread. */
@@ -126,17 +133,18 @@ final class PointRetention {
     }
 
     /**
-     * Brokers that have restarted cannot reuse their uploads, which expire only after the point that they keep from being
-     * made. This happens once for each point, so that a store that is too small is not filled again and again.
+     * The uploads of a deleted topic, or of a broker that has restarted, are of no use. They would expire only after the
+     * point that they keep from being made.
      */
     private boolean discardUploads(BackupJob job, PointName unfinished) throws IOException {
-        if (unfinished.equals(discarded))
+        Set<Uuid> topics = TopicScope.savedIds(context.image(), context.config(BackupKeys.BACKUP_EXCLUDE_TOPICS));
+        if (!discards.isDue(unfinished, topics))
             return false;
         List<Integer> done = brokers.run(job, PointStep.Errand.FORGET_UPLOADS).getErrandBrokersList();
         // A broker that was unfenced meanwhile may still count on its uploads.
         if (!done.containsAll(BrokerSteps.unfencedBrokers(context.image())))
             return false;
-        discarded = unfinished;
+        discards.onDiscarded(unfinished, topics);
         return new PointExpiry(context.store()).discardUploads(unfinished);
     }
 

@@ -137,8 +137,18 @@ public final class PointSchedule {
         return failures.get();
     }
 
-    /** Makes a point, as the body of a job. */
-    public BackupResponse create(BackupJob job, boolean isFull) throws IOException {
+    /** Makes a point that is due, as the body of a job. */
+    public BackupResponse createDue(BackupJob job) throws IOException {
+        return create(job, false);
+    }
+
+    /** Makes a point that an operator has asked for, as the body of a job. */
+    public BackupResponse createRequested(BackupJob job, boolean isFull) throws IOException {
+        retention.onRequest();
+        return create(job, isFull);
+    }
+
+    private BackupResponse create(BackupJob job, boolean isFull) throws IOException {
         long beganMs = context.clock().monotonicMs();
         MadePoint made;
         List<String> warnings;

@@ -7,7 +7,8 @@
 @template.ui.heading(title = "Backups", actions = @`
   <form class="change needs-cluster-alter" method="post" action="backup-create" hx-post="backup-create" hx-target="#outcome" hx-sync="this:drop"><button class="primary">Make a point now</button></form>
 `)
-<div id="outcome"></div>
+<%-- The answer to the button is out of date once there is a new point. --%>
+<div id="outcome" hx-swap-oob="${view.hasNewPoint() ? "innerHTML" : null}"></div>
 @template.ui.live(id = "findings", source = Href.to("backups-health"), loadsAtOnce = true, content = @``)
 @template.ui.live(id = "backup", source = Href.to("backups").with("seen", status.getNewestPoint()), content = @`
   <dl class="stats">
@@ -36,5 +37,5 @@
   @if(view.hasNewPoint())<span hx-get="backup-points?recent=on" hx-trigger="load" hx-target="#points" hx-select="#points" hx-swap="outerHTML"></span>@endif
 `)
 <h2>Restore points</h2>
-<%-- Loads by itself, so that a store that hangs does not hide the status. --%>
-<div id="points" hx-get="backup-points?recent=on" hx-trigger="load" hx-select="#points" hx-swap="outerHTML"><p class="card muted waiting">Asking the store…</p></div>
+<%-- Loads by itself, so that a store that hangs does not hide the status. It asks until it is replaced. --%>
+<div id="points" hx-get="backup-points?recent=on" hx-trigger="load, every 5s" hx-sync="this:drop" hx-select="#points" hx-swap="outerHTML"><p class="card muted waiting">Asking the store…</p></div>

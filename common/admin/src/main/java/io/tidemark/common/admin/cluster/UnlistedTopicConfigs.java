@@ -1,6 +1,7 @@
 package io.tidemark.common.admin.cluster;
 
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.TopicKeys;
 import java.util.List;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -12,12 +13,12 @@ import org.apache.kafka.common.requests.DescribeConfigsRequest;
 import org.apache.kafka.common.requests.DescribeConfigsResponse;
 
 /**
- * Reads the settings of a topic that decide about its writes, and that Kafka lacks. Unless the topic has its own values,
+ * Reads the settings of a topic that Kafka lacks. Unless the topic has its own values,
  * a broker describes them only on a request that names them, which Kafka's admin client cannot send.
  */
 public final class UnlistedTopicConfigs {
-    private static final List<String> KEYS = List.of(TopicKeys.MIN_ACKS.name(),
-            TopicKeys.LEADER_FAILOVER_DELAY_MS.name());
+    private static final List<String> KEYS = TopicKeys.all().stream()
+            .filter(each -> each.isOwn() && !each.isInternal()).map(ConfigKey::name).toList();
 
     /** The first version with documentation. */
     private static final short VERSION = 3;
@@ -37,7 +38,7 @@ public final class UnlistedTopicConfigs {
         return List.of();
     }
 
-    private static DescribeConfigsRequest request(String topic) {
+    static DescribeConfigsRequest request(String topic) {
         return new DescribeConfigsRequest.Builder(
                 new DescribeConfigsRequestData().setIncludeDocumentation(true)
                         .setResources(List.of(

@@ -28,6 +28,14 @@ class UnlistedTopicConfigsTest {
     }
 
     @Test
+    void eachSettingThatKafkaLacksIsAskedFor() {
+        assertThat(UnlistedTopicConfigs.request("orders").data().resources().getFirst().configurationKeys())
+                .contains("min.acks", "scheduler.pause", "confluent.value.schema.validation",
+                        "schema.payload.validation", "deletion.protection.enable")
+                .doesNotContain("retention.ms");
+    }
+
+    @Test
     void aClusterWithoutTheSettingsAddsNone() {
         assertThat(entries()).isEmpty();
     }

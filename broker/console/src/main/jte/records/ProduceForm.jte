@@ -20,7 +20,7 @@
     <label>Protobuf message of the value<input name="value-message" value="${view.value().message()}" placeholder="The schema's first"></label>
   </div>
   <div class="columns">
-    <label>Headers<textarea name="headers" rows="2" spellcheck="false"></textarea><small>One name=value on each line. A name alone has a null value.</small></label>
+    <label>Headers<textarea name="headers" rows="2" spellcheck="false"></textarea><small>One name=value or name: value on each line. A name alone has a null value.</small></label>
     <label>Partition<input name="to-partition" inputmode="numeric" placeholder="By key"></label>
   </div>
 `)

@@ -15,6 +15,7 @@ import io.tidemark.common.admin.cluster.ResourceSettings;
 import io.tidemark.common.admin.records.KeyPlacement;
 import io.tidemark.common.admin.records.KeyPlacement.Compaction;
 import io.tidemark.common.admin.records.RecordPart;
+import io.tidemark.common.admin.records.TypedHeader;
 import io.tidemark.common.admin.registry.PayloadEncoder;
 import io.tidemark.common.admin.registry.RegistryClient;
 import io.tidemark.common.admin.registry.VersionName;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -88,8 +90,17 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
     @Option(names = "--key-separator", paramLabel = "SEP", description = "The separator between the key and the value of a line; \\t is a tab.")
     private @Nullable String keySeparator;
 
-    @Option(names = "--header", paramLabel = "KEY=VALUE", description = "A header of each record; may be repeated.")
-    private Map<String, String> headers = Map.of();
+    @Option(names = "--header", paramLabel = "KEY=VALUE", description = "A header of each record, also as 'KEY: VALUE'; may be repeated.")
+    void setHeaders(List<String> typed) {
+        for (TypedHeader each : typed.stream().map(TypedHeader::parse).toList()) {
+            String value = each.value();
+            if (value == null)
+                throw usageError("Write --header as KEY=VALUE, not as '" + ConsoleText.sanitize(each.name()) + "'");
+            headers.put(each.name(), value);
+        }
+    }
+
+    private final Map<String, String> headers = new LinkedHashMap<>();
 
     @Option(names = "--partition", paramLabel = "N", description = "The partition for all records (default: chosen by key).")
     private @Nullable Integer partition;

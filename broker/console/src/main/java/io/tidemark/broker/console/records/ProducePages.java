@@ -17,6 +17,7 @@ import io.tidemark.common.admin.records.KeyPlacement.Compaction;
 import io.tidemark.common.admin.records.MalformedLine;
 import io.tidemark.common.admin.records.PlacementReport;
 import io.tidemark.common.admin.records.RecordPart;
+import io.tidemark.common.admin.records.TypedHeader;
 import io.tidemark.common.admin.registry.PayloadEncoder;
 import io.tidemark.common.admin.registry.VersionName;
 import io.tidemark.common.admin.text.Wording;
@@ -41,7 +42,6 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /** The form for a new record, and the sending of records. */
@@ -142,10 +142,10 @@ public final class ProducePages {
     private static List<Header> headers(Visit visit) throws CommandException {
         if (visit.text("headers").lines().count() > MAX_HEADERS)
             throw new CommandException("The form takes at most " + MAX_HEADERS + " headers");
-        return visit.text("headers").lines().filter(each -> !each.isBlank()).map(each -> each.split("=", 2))
-                .<Header>map(pair -> new RecordHeader(pair[0],
-                        pair.length == 1 ? null : pair[1].getBytes(StandardCharsets.UTF_8)))
-                .toList();
+        List<Header> headers = new ArrayList<>();
+        for (String line : visit.text("headers").lines().filter(each -> !each.isBlank()).toList())
+            headers.add(TypedHeader.parse(line).toHeader());
+        return headers;
     }
 
     /** Sends a record; in a compacted topic, to the partitions that have its key. */

@@ -17,7 +17,7 @@ public final class SearchFilters {
     /**
      * Returns the filter with those conditions that are not null.
      *
-     * @param header NAME or NAME=VALUE
+     * @param header a {@link TypedHeader}
      * @param field PATH=VALUE, with dots between the names
      */
     public static ScanFilter of(@Nullable String key, boolean isKeyHex, @Nullable String text,
@@ -29,10 +29,11 @@ public final class SearchFilters {
         if (text != null)
             filter.setText(ByteString.copyFromUtf8(text));
         if (header != null) {
-            String[] pair = header.split("=", 2);
-            filter.getHeaderBuilder().setName(ByteString.copyFromUtf8(pair[0]));
-            if (pair.length == 2)
-                filter.getHeaderBuilder().setValue(ByteString.copyFromUtf8(pair[1]));
+            TypedHeader typed = TypedHeader.parse(header);
+            String value = typed.value();
+            filter.getHeaderBuilder().setName(ByteString.copyFromUtf8(typed.name()));
+            if (value != null)
+                filter.getHeaderBuilder().setValue(ByteString.copyFromUtf8(value));
         }
         if (field != null)
             addField(filter, field.split("=", 2));
@@ -48,7 +49,7 @@ public final class SearchFilters {
         if (pair.length < 2 || pair[1].startsWith("=")
                 || names.stream().anyMatch(each -> each.matches("\\$?|.*[]<>!~ ]")))
             throw new CommandException(
-                    "Write the field as PATH=VALUE, such as customer.id=42, without quotes, spaces or indexes");
+                    "Write the field as PATH=VALUE, such as customer.id=42, without spaces or indexes");
         filter.addAllFieldPath(names).setFieldValue(pair[1]);
     }
 

@@ -17,6 +17,10 @@
       @if(!view.isRunning())
         <a class="button small" href="${view.at("records-export").url()}">Export JSON</a>
         <a class="button small" href="${view.at("records-export").with("as", "csv").url()}">Export CSV</a>
+        @if(view.cursor().left() > 0)
+          !{Href part = view.at("records-export").with("covered", "on");}
+          <span class="muted">or only the pages so far, as <a href="${part.url()}">JSON</a> or <a href="${part.with("as", "csv").url()}">CSV</a></span>
+        @endif
       @endif
       @if(view.isRunning() || view.isStopped())
         @template.records.toggle(view, next)

@@ -48,6 +48,24 @@ final class FieldSlice {
         return length > 0 && array[start] == first;
     }
 
+    /** Whether it begins as an object, an array or a string of JSON does. */
+    boolean opensJson() {
+        for (int at = start; at < start + length; at++) {
+            if (!Character.isWhitespace(array[at]))
+                return array[at] == '{' || array[at] == '[' || array[at] == '"';
+        }
+        return false;
+    }
+
+    /** Returns the first position of an ASCII character from one on; -1 if there is none. */
+    int indexOf(char wanted, int from) {
+        for (int at = from; at < length; at++) {
+            if (array[start + at] == wanted)
+                return at;
+        }
+        return -1;
+    }
+
     /** Whether the console shows it as text. */
     boolean isReadable() {
         return ReadableText.matches(StandardCharsets.UTF_8.decode(buffer()));

@@ -1,7 +1,11 @@
 package io.tidemark.broker.search;
 
+import io.tidemark.common.schema.SchemaIdFormat;
+import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.status.ScanHeader;
 import io.tidemark.common.status.ScanMatch;
+import io.tidemark.common.status.ScanRequest;
+import io.tidemark.common.wire.ScheduleHeaders;
 import io.tidemark.replication.record.BatchMemory;
 import io.tidemark.replication.record.CompressionHeaderCheck;
 import io.tidemark.replication.record.RecordBatch;
@@ -10,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.compress.Compression;
@@ -21,6 +26,11 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
 final class RecordCursor {
     private static final int MAX_HEADERS = 10_000;
     private static final int MAX_PREVIEW_HEADERS = 20;
+    static final byte[] KEY_SCHEMA = SchemaIdFormat.KEY_HEADER.getBytes(StandardCharsets.UTF_8);
+    static final byte[] VALUE_SCHEMA = SchemaIdFormat.VALUE_HEADER.getBytes(StandardCharsets.UTF_8);
+    /** The headers that decide which key and value a list shows, so a preview must not lose them. */
+    private static final List<byte[]> ESSENTIAL_HEADERS = List.of(KEY_SCHEMA, VALUE_SCHEMA,
+            ScheduleHeaders.TARGET_KEY.getBytes(StandardCharsets.UTF_8));
 
     private final int maxBytes;
     private final BufferSupplier buffers = BufferSupplier.create();
@@ -98,6 +108,10 @@ final class RecordCursor {
         return offset;
     }
 
+    long timestamp() {
+        return batch.isLogAppendTime() ? batch.maxTimestamp() : batch.baseTimestamp() + timestampDelta;
+    }
+
     FieldSlice key() {
         return key;
     }
@@ -118,21 +132,48 @@ final class RecordCursor {
         return headers.get(2 * index + 1);
     }
 
-    /** Copies the record; all of it unless {@code previewBytes} is positive. */
-    ScanMatch toMatch(int previewBytes) {
-        int most = previewBytes > 0 ? previewBytes : Integer.MAX_VALUE;
+    /** Returns the index of the last header with a name; -1 if there is none. */
+    int lastHeader(byte[] name) {
+        int index = headerCount - 1;
+        while (index >= 0 && !headerName(index).is(name))
+            index--;
+        return index;
+    }
+
+    /** Whether the key or the value seems to name a schema, by its first byte or in a header. */
+    boolean namesSchema(FieldSlice part, byte[] headerOfSchema) {
+        return part.startsWith(SchemaIdFormat.ID_MAGIC)
+                || (part.length() >= 0 && lastHeader(headerOfSchema) >= 0);
+    }
+
+    /** Copies as much of the record as the request wants. */
+    ScanMatch toMatch(ScanRequest request) {
+        boolean isPreview = request.getPreviewBytes() > 0;
+        int most = isPreview ? request.getPreviewBytes() : Integer.MAX_VALUE;
+        boolean keepsDecodable = request.getKeepsDecodable();
         ScanMatch.Builder match = ScanMatch.newBuilder().setOffset(offset).setKeySize(key.length())
-                .setValueSize(value.length())
-                .setTimestamp(batch.isLogAppendTime() ? batch.maxTimestamp()
-                        : batch.baseTimestamp() + timestampDelta);
-        key.copy(most).ifPresent(match::setKey);
-        value.copy(most).ifPresent(match::setValue);
-        for (int i = 0; i < (previewBytes > 0 ? Math.min(headerCount, MAX_PREVIEW_HEADERS)
-                : headerCount); i++) {
-            ScanHeader.Builder header = match.addHeadersBuilder();
-            headerName(i).copy(most / MAX_PREVIEW_HEADERS).ifPresent(header::setName);
-            headerValue(i).copy(most / MAX_PREVIEW_HEADERS).ifPresent(header::setValue);
+                .setValueSize(value.length()).setTimestamp(timestamp());
+        key.copy(keepsDecodable && isDecodable(key, KEY_SCHEMA) ? key.length() : most).ifPresent(match::setKey);
+        value.copy(keepsDecodable && isDecodable(value, VALUE_SCHEMA) ? value.length() : most)
+                .ifPresent(match::setValue);
+        List<Integer> essential = isPreview ? ESSENTIAL_HEADERS.stream().map(this::lastHeader).toList()
+                : List.of();
+        for (int i = 0; i < headerCount; i++) {
+            if (!isPreview || essential.contains(i))
+                copyHeader(i, most, match.addHeadersBuilder());
+            else if (i < MAX_PREVIEW_HEADERS)
+                copyHeader(i, most / MAX_PREVIEW_HEADERS, match.addHeadersBuilder());
         }
         return match.build();
+    }
+
+    private boolean isDecodable(FieldSlice part, byte[] headerOfSchema) {
+        return part.length() <= SchemaIdFormat.ID_PREFIX_BYTES + SchemaLimits.MAX_VALUE_CHARS_IN_NODE
+                && namesSchema(part, headerOfSchema);
+    }
+
+    private void copyHeader(int index, int maxBytes, ScanHeader.Builder header) {
+        headerName(index).copy(maxBytes).ifPresent(header::setName);
+        headerValue(index).copy(maxBytes).ifPresent(header::setValue);
     }
 }

@@ -1,21 +1,21 @@
 package io.tidemark.broker.search;
 
+import static io.tidemark.broker.search.RecordCursor.KEY_SCHEMA;
+import static io.tidemark.broker.search.RecordCursor.VALUE_SCHEMA;
+
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.google.protobuf.ByteString;
 import io.tidemark.broker.registry.validation.ValueSchemas;
-import io.tidemark.common.schema.SchemaIdFormat;
 import io.tidemark.common.status.KeyBloomFilter;
 import io.tidemark.common.status.ScanFilter;
-import io.tidemark.common.text.JsonKeys;
 import io.tidemark.common.text.SharedJson;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a filter, its cheapest conditions first. Each takes time in proportion to the record, whatever the filter is. */
@@ -24,11 +24,7 @@ final class RecordMatcher {
         MATCH, MISMATCH, UNDECODABLE
     }
 
-    private static final byte[] KEY_SCHEMA = SchemaIdFormat.KEY_HEADER.getBytes(StandardCharsets.UTF_8);
-    private static final byte[] VALUE_SCHEMA = SchemaIdFormat.VALUE_HEADER.getBytes(StandardCharsets.UTF_8);
-
     private final @Nullable SoughtText key;
-    private final @Nullable JsonKey jsonKey;
     private final @Nullable BytePattern headerName;
     private final @Nullable SoughtText headerValue;
     private final @Nullable SoughtText text;
@@ -41,14 +37,12 @@ final class RecordMatcher {
         this.decoder = decoder;
         keys = filter.getKeyBloomFilter().isEmpty() ? null : KeyBloomFilter.parse(filter.getKeyBloomFilter());
         boolean ignoresCase = filter.getIgnoreCase();
-        key = filter.hasKey() ? new SoughtText(filter.getKey(), ignoresCase && !filter.getKeyIsBinary())
-                : null;
-        jsonKey = filter.getKeyIsBinary() ? null : JsonKey.of(filter.getKey(), ignoresCase);
+        key = filter.hasKey() ? new SoughtText(filter.getKey(), filter.getKeyIsBinary(), ignoresCase) : null;
         headerName = filter.hasHeader() ? BytePattern.of(filter.getHeader().getName(), ignoresCase) : null;
         headerValue = filter.getHeader().hasValue()
-                ? new SoughtText(filter.getHeader().getValue(), ignoresCase) : null;
+                ? new SoughtText(filter.getHeader().getValue(), false, ignoresCase) : null;
         text = filter.getText().isEmpty() ? null
-                : new SoughtText(filter.getText(), ignoresCase && !filter.getTextIsBinary());
+                : new SoughtText(filter.getText(), filter.getTextIsBinary(), ignoresCase);
         field = filter.getFieldPathCount() == 0 ? null
                 : new JsonField(filter.getFieldPathList(), filter.getFieldValue(), ignoresCase);
         decodes = field != null;
@@ -88,15 +82,8 @@ final class RecordMatcher {
         return false;
     }
 
-    private static int lastHeader(RecordCursor record, byte[] name) {
-        int index = record.headerCount() - 1;
-        while (index >= 0 && !record.headerName(index).is(name))
-            index--;
-        return index;
-    }
-
     private boolean hasKey(RecordCursor record, SoughtText wanted) throws IOException {
-        if (wanted.isAllOf(record.key()) || (jsonKey != null && jsonKey.isAllOf(record.key())))
+        if (wanted.isAllOf(record.key()))
             return true;
         String decoded = wanted.isReadable() ? decode(record, record.key(), KEY_SCHEMA) : null;
         return decoded != null && wanted.equalsJson(decoded);
@@ -131,31 +118,15 @@ final class RecordMatcher {
     /** Returns null, at little cost, for a part without a schema. */
     private @Nullable String decode(RecordCursor record, FieldSlice part, byte[] headerOfSchema)
             throws IOException {
-        ByteBuffer header = schemaHeader(record, part, headerOfSchema);
-        if (header == null && !part.startsWith(SchemaIdFormat.ID_MAGIC))
+        if (!record.namesSchema(part, headerOfSchema))
             return null;
         decodes = true;
-        return decoder.toShownText(header, part.buffer());
+        return decoder.toShownText(schemaHeader(record, part, headerOfSchema), part.buffer());
     }
 
     private static @Nullable ByteBuffer schemaHeader(RecordCursor record, FieldSlice part, byte[] name) {
-        int index = part.length() < 0 ? -1 : lastHeader(record, name);
+        int index = part.length() < 0 ? -1 : record.lastHeader(name);
         return index < 0 ? null : record.headerValue(index).buffer();
-    }
-
-    /** The condition that a key is some JSON, whatever blanks and escapes either of them has. */
-    private record JsonKey(byte opening, BytePattern spelling) {
-        /** Returns null unless the text is an object, an array or a string. */
-        static @Nullable JsonKey of(ByteString typed, boolean ignoresCase) {
-            return JsonKeys.spell(typed.asReadOnlyByteBuffer()).filter(json -> "{[\"".indexOf(json[0]) >= 0)
-                    .map(json -> new JsonKey(json[0], BytePattern.of(ByteString.copyFrom(json), ignoresCase)))
-                    .orElse(null);
-        }
-
-        boolean isAllOf(FieldSlice key) {
-            return key.startsWith(opening)
-                    && JsonKeys.spell(key.buffer()).map(FieldSlice::of).filter(spelling::isAllOf).isPresent();
-        }
     }
 
     /** The condition that a field equals a text or a number. Where the path meets an array, any element may meet it. */
@@ -165,16 +136,16 @@ final class RecordMatcher {
 
         private final UnaryOperator<String> spelling;
         private final List<String> path;
-        private final String text;
-        private final String unescaped;
+        /** The value as it was typed, without its escapes, and also without the quotes that it is shown in. */
+        private final List<String> texts;
         private final @Nullable BigDecimal number;
 
         JsonField(List<String> path, String text, boolean ignoresCase) {
             spelling = SoughtText.spelling(ignoresCase);
             this.path = path.stream().map(spelling).toList();
-            this.text = spelling.apply(text);
-            unescaped = spelling.apply(SoughtText.asJsonString(text));
-            number = NUMBER.matcher(text).matches() ? new BigDecimal(text) : null;
+            String unquoted = SoughtText.unquoted(text);
+            texts = Stream.of(text, SoughtText.asJsonString(text), unquoted).map(spelling).distinct().toList();
+            number = NUMBER.matcher(unquoted).matches() ? new BigDecimal(unquoted) : null;
         }
 
         /** Returns whether a document meets the condition; throws if it is not JSON. */
@@ -193,7 +164,7 @@ final class RecordMatcher {
             if (parser.currentToken().isScalarValue())
                 return depth == path.size() && ((number != null && parser.currentToken().isNumeric())
                         ? number.compareTo(parser.getDecimalValue()) == 0
-                        : equalsText(spelling.apply(parser.getText())));
+                        : texts.contains(spelling.apply(parser.getText())));
             boolean isArray = parser.currentToken() == JsonToken.START_ARRAY;
             while (!parser.nextValue().isStructEnd()) {
                 if (!isArray && (depth == path.size()
@@ -203,10 +174,6 @@ final class RecordMatcher {
                     return true;
             }
             return false;
-        }
-
-        private boolean equalsText(String found) {
-            return text.equals(found) || unescaped.equals(found);
         }
     }
 }

@@ -171,8 +171,9 @@ final class ScanStep {
             window.pass(record.offset());
             if (!window.isOpen())
                 return false;
+            window.passTime(record.timestamp());
             switch (matcher.test(record)) {
-                case MATCH -> window.add(record.toMatch(request.getPreviewBytes()));
+                case MATCH -> window.add(record.toMatch(request));
                 case MISMATCH -> window.pass(record.offset() + 1);
                 case UNDECODABLE ->
                     window.skip(record.offset() + 1, matcher.undecodableReason());

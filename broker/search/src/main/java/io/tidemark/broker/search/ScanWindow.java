@@ -23,6 +23,8 @@ final class ScanWindow {
     private long position;
     private long to;
     private int bytes;
+    private long earliestMs = Long.MAX_VALUE;
+    private long latestMs = Long.MIN_VALUE;
 
     ScanWindow(long from, long to, boolean keepsNewest, int maxMatches, int maxBytes) {
         this.from = from;
@@ -44,6 +46,12 @@ final class ScanWindow {
     /** Notes that nothing matches before an offset. */
     void pass(long offset) {
         position = Math.clamp(offset, position, to);
+    }
+
+    /** Notes the timestamp of a record, whether or not that matches. */
+    void passTime(long timestamp) {
+        earliestMs = Math.min(earliestMs, timestamp);
+        latestMs = Math.max(latestMs, timestamp);
     }
 
     void add(ScanMatch match) {
@@ -93,6 +101,10 @@ final class ScanWindow {
             result.setReached(from).addAllMatches(matches.reversed()).addAllGaps(gaps.reversed());
         else
             result.setReached(position).addAllMatches(matches).addAllGaps(gaps);
+        if (result.hasHorizonMs())
+            passTime(result.getHorizonMs());
+        if (earliestMs <= latestMs)
+            result.setHorizonMs(keepsNewest ? latestMs : earliestMs);
         return bytes;
     }
 }

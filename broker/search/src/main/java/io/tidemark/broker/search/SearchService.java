@@ -26,10 +26,12 @@ import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.PartitionFetch;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
@@ -113,7 +115,7 @@ public final class SearchService implements BrokerService {
             return delayed("the user's consumer_byte_rate is used up");
         try {
             ScanResponse response = new ScanStep(request,
-                    source(broker.replicas(), topic, request.getReadCommitted()),
+                    source(broker.replicas(), topic, request.getReadCommitted(), SearchService::await),
                     new RecordMatcher(request.getFilter(), schemas.decoder()), broker.clock(), maxBatchBytes)
                     .run().toBuilder().setIgnoresCase(request.getFilter().getIgnoreCase()).build();
             quotas.chargeRead(user, CLIENT_ID, response.getSerializedSize());
@@ -125,16 +127,20 @@ public final class SearchService implements BrokerService {
     }
 
     /** Returns the source for one step. Committed records are the same in all leader epochs, so any will do. */
-    static ScanStep.Source source(ReplicaHost replicas, TopicImage topic, boolean isReadCommitted) {
+    static ScanStep.Source source(ReplicaHost replicas, TopicImage topic, boolean isReadCommitted,
+            Function<CompletableFuture<Read>, Read> await) {
         var reader = new FetchReader.Consumer(isReadCommitted, true, ConsumerLocation.UNKNOWN, DISK_CLIENT);
         AtomicInteger stepPolls = new AtomicInteger();
         LocalLeader.Patience patience = (pending, polls) -> (pending.isLoading() && polls < MAX_LOAD_POLLS)
                 || stepPolls.getAndIncrement() < MAX_STEP_POLLS;
-        Read timedOut = new Refused(Errors.REQUEST_TIMED_OUT);
         return (partition, offset) -> new LocalLeader(replicas,
                 new TopicIdPartition(topic.id(), partition, topic.name()), PartitionFetch.NO_EPOCH)
-                .read(reader, offset, patience,
-                        read -> read.completeOnTimeout(timedOut, SHARD_TIMEOUT_S, TimeUnit.SECONDS).join());
+                .read(reader, offset, patience, await);
+    }
+
+    static Read await(CompletableFuture<Read> read) {
+        return read.completeOnTimeout(new Refused(Errors.REQUEST_TIMED_OUT), SHARD_TIMEOUT_S, TimeUnit.SECONDS)
+                .join();
     }
 
     private static ScanResponse delayed(String reason) {

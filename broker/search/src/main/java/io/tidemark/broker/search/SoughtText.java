@@ -3,47 +3,61 @@ package io.tidemark.broker.search;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.ByteString;
+import io.tidemark.common.text.JsonKeys;
 import io.tidemark.common.text.ReadableText;
 import io.tidemark.common.text.SharedJson;
+import io.tidemark.common.text.TypedText;
 import java.io.IOException;
-import java.util.HexFormat;
+import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a user has typed. Besides its own bytes, it stands for those that the console shows in that way: in hex, with
- * escapes, or decoded by a schema.
+ * escapes, as indented JSON, or decoded by a schema.
  */
 final class SoughtText {
-    private static final Pattern HEX = Pattern.compile("\\p{XDigit}{2}(?: \\p{XDigit}{2})*+");
-    private static final Pattern ESCAPE = Pattern.compile("\\\\u(\\p{XDigit}{4})");
+    /** Blanks that indenting may have added. Those of ordinary prose do not count, since comparing them is slow. */
+    private static final Pattern LAYOUT = Pattern.compile("\":\\s|[\\[{]\\s|\\s[]}]|[\"\\d],\\s|\\s\"");
+    private static final Pattern BLANKS = Pattern.compile("\\s+");
 
     private final String text;
     private final UnaryOperator<String> spelling;
     private final String wholeString;
     private final String jsonString;
+    private final boolean isBinary;
     private final boolean isReadable;
     private final BytePattern literal;
     private final @Nullable BytePattern unescaped;
     private final @Nullable BytePattern binary;
+    /** Null unless the text is an object, an array or a string. */
+    private final @Nullable BytePattern wholeJson;
+    /** What it may be in {@link ShownJson#spaced}; empty unless it has the blanks of a layout. */
+    private final List<BytePattern> spaced;
 
-    SoughtText(ByteString typed, boolean ignoresCase) {
+    /** @param isBinary whether it was given as a number or in hex, so that it has neither a case nor JSON */
+    SoughtText(ByteString typed, boolean isBinary, boolean mayIgnoreCase) {
+        boolean ignoresCase = mayIgnoreCase && !isBinary;
+        this.isBinary = isBinary;
         text = typed.toStringUtf8();
         spelling = spelling(ignoresCase);
         wholeString = spelling.apply(text);
         jsonString = spelling.apply(asJsonString(text));
         isReadable = ReadableText.matches(text);
         literal = BytePattern.of(typed, ignoresCase);
-        String plain = ESCAPE.matcher(text).replaceAll(
-                each -> Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(each.group(1)))));
+        String plain = TypedText.unescape(text);
         unescaped = isReadable && !plain.equals(text)
                 ? BytePattern.of(ByteString.copyFromUtf8(plain), ignoresCase)
                 : null;
-        binary = HEX.matcher(text).matches()
-                ? BytePattern.of(ByteString.copyFrom(HexFormat.ofDelimiter(" ").parseHex(text)), false)
-                : null;
+        binary = TypedText.asHex(text).map(each -> BytePattern.of(ByteString.copyFrom(each), false)).orElse(null);
+        wholeJson = JsonKeys.spell(typed.asReadOnlyByteBuffer())
+                .filter(each -> !isBinary && FieldSlice.of(each).opensJson())
+                .map(each -> BytePattern.of(ByteString.copyFrom(each), ignoresCase)).orElse(null);
+        spaced = Stream.of(text, plain).filter(each -> LAYOUT.matcher(each).find())
+                .flatMap(each -> Stream.of(each, BLANKS.matcher(each).replaceAll(" "))).distinct()
+                .map(each -> BytePattern.of(ByteString.copyFromUtf8(each), ignoresCase)).toList();
     }
 
     /** Returns what makes two strings equal if they count as the same. */
@@ -61,6 +75,12 @@ final class SoughtText {
         }
     }
 
+    /** Returns the string that JSON shows as this text with its quotes; the text itself if there is none. */
+    static String unquoted(String text) {
+        return text.length() >= 2 && text.startsWith("\"") && text.endsWith("\"")
+                ? asJsonString(text.substring(1, text.length() - 1)) : text;
+    }
+
     /** Whether it can be a part of what a schema decodes. */
     boolean isReadable() {
         return isReadable;
@@ -68,14 +88,26 @@ final class SoughtText {
 
     boolean isAllOf(FieldSlice field) {
         return literal.isAllOf(field) || (unescaped != null && unescaped.isAllOf(field))
-                || (binary != null && binary.isAllOf(field) && !field.isReadable());
+                || (binary != null && binary.isAllOf(field) && !field.isReadable())
+                || (wholeJson != null && field.opensJson()
+                        && JsonKeys.spell(field.buffer()).map(FieldSlice::of).filter(wholeJson::isAllOf).isPresent());
     }
 
     /** Two digits alone are no hex here: one byte occurs in nearly all binary data. */
     boolean isIn(FieldSlice field) {
-        return literal.isIn(field) || (unescaped != null && unescaped.isIn(field))
-                || (binary != null && binary.length() > 1 && binary.isIn(field)
-                        && !field.isReadable());
+        return isInText(field)
+                || (binary != null && binary.length() > 1 && binary.isIn(field) && !field.isReadable())
+                || (!isBinary && field.opensJson() && isInShownJson(field));
+    }
+
+    private boolean isInText(FieldSlice field) {
+        return literal.isIn(field) || (unescaped != null && unescaped.isIn(field));
+    }
+
+    private boolean isInShownJson(FieldSlice json) {
+        return ShownJson.unescaped(json).filter(this::isInText).isPresent() || (!spaced.isEmpty()
+                && ShownJson.spaced(json).filter(shown -> spaced.stream().anyMatch(each -> each.isIn(shown)))
+                        .isPresent());
     }
 
     /** Ignores the white space between tokens, and takes a string without its quotes too. */

@@ -10,6 +10,7 @@ import io.tidemark.common.status.KeyBloomFilter;
 import io.tidemark.common.status.ScanFilter;
 import io.tidemark.common.status.ScanGap;
 import io.tidemark.common.status.ScanHeader;
+import io.tidemark.common.status.ScanMatch;
 import io.tidemark.common.status.ScanRequest;
 import io.tidemark.common.status.ScannedRange;
 import io.tidemark.replication.fetch.LeaderReader.Found;
@@ -214,6 +215,70 @@ class ScanStepTest {
             assertThat(matches(ScanFilter.newBuilder().addFieldPath("s").setFieldValue(typed)))
                     .containsExactly(0L);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            Köln | {"city":"K\\u00f6ln"} | true
+            Köln | ` "K\\u00F6ln"` | true
+            Köln | {"city":"K\\\\u00f6ln"} | false
+            Köln | K\\u00f6ln | false
+            a😀/<b> | ["a\\ud83d\\ude00\\/\\u003cb\\u003e"] | true
+            say \\"hi\\"\\n | ["say \\u0022hi\\u0022\\u000a"] | true
+            x\\u00a0y | ["x\\u00A0y"] | true
+            ö | ["\\u00f | false
+            "city": "Köln" | {"city":"K\\u00f6ln"} | true
+            "a": [     1,     2   ],   "b" | {"a":[1,2],"b":0} | true
+            "name": "Doe,  Jane" | {"name":"Doe,  Jane"} | true
+            "name": "Doe, Jane" | {"name":"Doe,Jane"} | false
+            """)
+    void jsonIsFoundAsThePageOfItsRecordShowsIt(String typed, String stored, boolean isFound) {
+        append(CompressionType.NONE, new SimpleRecord(null, bytes(stored)), new SimpleRecord(bytes(stored), null),
+                new SimpleRecord(0, (byte[]) null, null, new Header[] {new RecordHeader("h", bytes(stored))}),
+                new SimpleRecord(null, encoded(stored)));
+
+        assertThat(byText(typed)).hasSize(isFound ? 4 : 0);
+        assertThat(matches(ignoringCase().setText(ByteString.copyFromUtf8(typed.replace('ö', 'Ö')))))
+                .hasSize(isFound ? 4 : 0);
+    }
+
+    @Test
+    void aHeaderInJsonAndAFieldInQuotesAreFoundAsTheyAreShown() {
+        append(CompressionType.NONE, new SimpleRecord(0, null, bytes("{\"to\":\"ann\",\"n\":12.50,\"v\":\"1.10\"}"),
+                new Header[] {new RecordHeader("h", bytes("[\"K\\u00f6ln\"]"))}));
+
+        assertThat(matches(ScanFilter.newBuilder().setHeader(ScanHeader.newBuilder()
+                .setName(ByteString.copyFromUtf8("h")).setValue(ByteString.copyFromUtf8("[ \"Köln\" ]"))))).hasSize(1);
+        assertThat(matches(ScanFilter.newBuilder().addFieldPath("to").setFieldValue("\"ann\""))).hasSize(1);
+        assertThat(matches(ScanFilter.newBuilder().addFieldPath("n").setFieldValue("\"12.5\""))).hasSize(1);
+        assertThat(matches(ScanFilter.newBuilder().addFieldPath("v").setFieldValue("1.1"))).isEmpty();
+    }
+
+    @Test
+    void aPreviewKeepsWhatASchemaNeeds() {
+        Header[] tagged = IntStream.range(0, 30)
+                .mapToObj(i -> new RecordHeader(i == 29 ? SchemaIdFormat.VALUE_HEADER : "h", bytes("guid")))
+                .toArray(Header[]::new);
+        append(CompressionType.NONE, new SimpleRecord(new byte[9_000]), new SimpleRecord(bytes("x".repeat(9_000))),
+                new SimpleRecord(new byte[200_000]), new SimpleRecord(0, null, bytes("x".repeat(9_000)), tagged));
+
+        List<ScanMatch> listed = step(
+                ScanRequest.newBuilder().setPreviewBytes(100).setKeepsDecodable(true).setMaxMatchesPerRange(9),
+                this::read, 0, end).getMatchesList();
+
+        assertThat(listed).map(each -> each.getValue().size()).containsExactly(9_000, 100, 100, 9_000);
+        assertThat(listed.getLast().getHeadersList().getLast().getName().toStringUtf8())
+                .isEqualTo(SchemaIdFormat.VALUE_HEADER);
+    }
+
+    @Test
+    void aStrayTimestampDoesNotMoveTheHorizonOn() {
+        append(CompressionType.NONE, IntStream.range(0, 100)
+                .mapToObj(i -> new SimpleRecord(i == 0 ? 5 : 1_000 + i, bytes("v"))).toArray(SimpleRecord[]::new));
+        ScanRequest.Builder request = ScanRequest.newBuilder().setFilter(BY_KEY);
+
+        assertThat(step(request, this::read, 1, end).getHorizonMs()).isEqualTo(1_001);
+        assertThat(step(request.setNewestFirst(true), this::read, 0, end).getHorizonMs()).isEqualTo(1_099);
     }
 
     @Test

@@ -49,7 +49,7 @@ public final class RedriveCommand extends ConnectingCommand {
     @Option(names = "--reason", paramLabel = "TEXT", description = "Only dead letters with this text in their reason.")
     private @Nullable String reason;
 
-    @Option(names = "--key", paramLabel = "KEY", description = "Only records with this key.")
+    @Option(names = "--key", paramLabel = "KEY", description = "Only records with this key. Blanks and escapes in JSON do not matter, and a binary key is hex with spaces.")
     private @Nullable String key;
 
     @Option(names = "--max", paramLabel = "N", description = "Stop after N records.")

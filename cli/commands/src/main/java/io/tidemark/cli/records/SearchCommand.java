@@ -89,7 +89,7 @@ public final class SearchCommand extends ConnectingCommand {
     @Option(names = "--partition", split = ",", paramLabel = "N", description = "Search only these partitions.")
     private List<Integer> partitions = List.of();
 
-    @Option(names = "--newest-first", description = "Search each partition from its end.")
+    @Option(names = "--newest-first", description = "Search from the end, and print the newest matches of all partitions first.")
     private boolean isNewestFirst;
 
     @Option(names = "--max", paramLabel = "N", description = "Stop after N matches.")
@@ -161,7 +161,7 @@ public final class SearchCommand extends ConnectingCommand {
             for (long left = search.cursor().left(); left > 0 && matches < max && !isStopped
                     && !out().checkError(); left = search.cursor().left()) {
                 for (ConsumerRecord<byte[], byte[]> each : search
-                        .next((int) Math.min(RECORDS_AT_ONCE, max - matches), false)) {
+                        .next((int) Math.min(RECORDS_AT_ONCE, max - matches), isNewestFirst)) {
                     progress.erase();
                     out().print(json ? "" : each.partition() + "\t" + each.offset() + "\t");
                     printer.print(json ? each : withDigits(each));

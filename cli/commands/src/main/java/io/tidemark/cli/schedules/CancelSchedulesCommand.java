@@ -44,7 +44,7 @@ final class CancelSchedulesCommand extends ConnectingCommand {
     }
 
     private boolean preview(ScheduleClient client, String id) throws CommandException {
-        Optional<ScheduleLine> pending = client.find(idFormat.parse(id));
+        Optional<ScheduleLine> pending = client.find(idFormat.parse(id, client));
         print(pending.map(each -> "This would cancel the schedule %s, which is due at %s for %s"
                 .formatted(id, Instant.ofEpochMilli(each.dueMs()), each.targetText()))
                 .orElse(CancelOutcome.NOT_PENDING.sentence(id)));
@@ -52,7 +52,7 @@ final class CancelSchedulesCommand extends ConnectingCommand {
     }
 
     private boolean cancel(ScheduleClient client, String id) throws CommandException {
-        CancelOutcome outcome = client.cancel(idFormat.parse(id));
+        CancelOutcome outcome = client.cancel(idFormat.parse(id, client));
         print(outcome.sentence(id));
         return outcome == CancelOutcome.CANCELLED;
     }

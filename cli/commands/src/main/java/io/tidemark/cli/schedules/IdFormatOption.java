@@ -1,8 +1,7 @@
 package io.tidemark.cli.schedules;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.schedules.ScheduleClient;
 import java.util.Base64;
 import picocli.CommandLine.Option;
 
@@ -11,9 +10,9 @@ final class IdFormatOption {
     @Option(names = "--base64", description = "Ids are in base64, as the list shows those that are not text.")
     private boolean isBase64;
 
-    byte[] parse(String id) throws CommandException {
+    byte[] parse(String id, ScheduleClient schedules) throws CommandException {
         try {
-            return isBase64 ? Base64.getDecoder().decode(id) : id.getBytes(UTF_8);
+            return isBase64 ? Base64.getDecoder().decode(id) : schedules.idOf(id);
         } catch (IllegalArgumentException e) {
             throw new CommandException("'" + id + "' is not in base64", e);
         }

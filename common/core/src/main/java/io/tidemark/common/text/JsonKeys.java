@@ -2,12 +2,14 @@ package io.tidemark.common.text;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.PrettyPrinter;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one spelling of a record's key that is JSON. Libraries print the same value with different blanks and escapes,
@@ -24,10 +26,15 @@ public final class JsonKeys {
      * @return empty unless the bytes are one JSON value in UTF-8, within the limits of {@link SharedJson}
      */
     public static Optional<byte[]> spell(ByteBuffer json) {
+        return spell(json, null);
+    }
+
+    /** The same with the blanks of a layout, if there is one. */
+    public static Optional<byte[]> spell(ByteBuffer json, @Nullable PrettyPrinter layout) {
         StringWriter text = new StringWriter();
         try (JsonParser in = SharedJson.STREAMS
                 .createParser(StandardCharsets.UTF_8.newDecoder().decode(json.duplicate()).toString());
-                JsonGenerator out = SharedJson.STREAMS.createGenerator(text)) {
+                JsonGenerator out = SharedJson.STREAMS.createGenerator(text).setPrettyPrinter(layout)) {
             do {
                 if (in.nextToken() == null)
                     return Optional.empty();

@@ -56,6 +56,9 @@ public interface ParsedSchema {
      */
     String toJson(ByteBuffer payload, int maxChars);
 
+    /** As {@link #toJson}, for people and their searches: it also reads what some serializers write by mistake. */
+    String show(ByteBuffer payload, int maxChars, DecimalForm decimals);
+
     /**
      * Returns the payload for a value as {@link #toJson} writes it.
      *

@@ -7,6 +7,7 @@ import io.tidemark.broker.produce.BatchFrame;
 import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.produce.RecordChecks;
 import io.tidemark.common.status.ScanMatch;
+import io.tidemark.common.status.ScanRequest;
 import io.tidemark.replication.log.LogConfig;
 import io.tidemark.replication.log.LogConfig.Acceptance;
 import io.tidemark.replication.log.LogConfig.RecordRules;
@@ -134,7 +135,7 @@ public final class BatchFuzzer implements FuzzTarget {
 
     private static void assertNext(RecordCursor cursor, Record expected) throws IOException {
         assertThat(cursor.next()).isTrue();
-        ScanMatch match = cursor.toMatch(0);
+        ScanMatch match = cursor.toMatch(ScanRequest.getDefaultInstance());
         assertThat(match.getOffset()).isEqualTo(expected.offset());
         assertThat(match.getTimestamp()).isEqualTo(expected.timestamp());
         assertThat(match.hasValue() ? match.getValue().asReadOnlyByteBuffer() : null)

@@ -108,9 +108,11 @@ public final class FilterFuzzer implements FuzzTarget {
                 .of(filter.getKey(), filter.getHeader().getValue(), ByteString.copyFrom(value))
                 .anyMatch(each -> each.toString(ISO_8859_1).contains(filter.getText().toString(ISO_8859_1)));
         FilterResult result = search(filter, value);
-        // Hex and escapes also stand for other bytes.
-        if (isContained || !filter.getText().toStringUtf8()
-                .matches("(?s)\\p{XDigit}{2}(?: \\p{XDigit}{2})++|.*\\\\u\\p{XDigit}{4}.*"))
+        // Hex and escapes also stand for other bytes, and JSON is also found as it is shown.
+        boolean hasJson = Stream.of(filter.getKey().toByteArray(), filter.getHeader().getValue().toByteArray(), value)
+                .map(FieldSlice::of).anyMatch(FieldSlice::opensJson);
+        if (isContained || !(hasJson || filter.getText().toStringUtf8()
+                .matches("(?s)\\p{XDigit}{2}(?: \\p{XDigit}{2})++|.*\\\\u\\p{XDigit}{4}.*")))
             assertThat(result).isEqualTo(isContained ? FilterResult.MATCH : FilterResult.MISMATCH);
     }
 
@@ -124,7 +126,8 @@ public final class FilterFuzzer implements FuzzTarget {
             return;
         }
         boolean isEqual = found.stream().anyMatch(each -> each.asText().equals(filter.getFieldValue())
-                || each.asText().equals(SoughtText.asJsonString(filter.getFieldValue())));
+                || each.asText().equals(SoughtText.asJsonString(filter.getFieldValue()))
+                || each.asText().equals(SoughtText.unquoted(filter.getFieldValue())));
         if (found.stream().noneMatch(JsonNode::isNumber))
             assertThat(result).isEqualTo(isEqual ? FilterResult.MATCH : FilterResult.MISMATCH);
     }

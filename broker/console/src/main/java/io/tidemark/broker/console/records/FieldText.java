@@ -1,6 +1,7 @@
 package io.tidemark.broker.console.records;
 
 import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.text.ReadableText;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param problem why it is not decoded by the schema that it seems to have
  */
 public record FieldText(String text, String format, int size, String problem) {
+    /** How much of a key or a value a list reads, unless a schema needs all of it. */
+    public static final int LISTED_BYTES = 8 << 10;
+
     private static final int MAX_PREVIEW_CHARS = 250;
     private static final int MAX_PREVIEW_LINES = 6;
     private static final int IDEOGRAPHIC_SPACE = 0x3000;
@@ -37,6 +41,16 @@ public record FieldText(String text, String format, int size, String problem) {
         return wanted == FieldFormat.TEXT || (isText && wanted != FieldFormat.HEX)
                 ? new FieldText(text, "text", size, problem)
                 : new FieldText(HexFormat.ofDelimiter(" ").formatHex(bytes), "hex", size, problem);
+    }
+
+    /** Drops what no list shows, so that its rows take little heap. */
+    FieldText forList() {
+        return new FieldText(text.substring(0, Math.min(text.length(), LISTED_BYTES)), format, size, problem);
+    }
+
+    /** Whether it is not decoded, and so large that no node would. */
+    public boolean isTooLargeToDecode() {
+        return !problem.isEmpty() && format.equals("hex") && size > SchemaLimits.MAX_VALUE_CHARS_IN_NODE;
     }
 
     /** Returns the start of the text for a list, with its white space, and its invisible characters escaped. */

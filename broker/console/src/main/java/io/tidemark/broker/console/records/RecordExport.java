@@ -2,31 +2,41 @@ package io.tidemark.broker.console.records;
 
 import io.tidemark.broker.console.records.RecordTexts.RecordText;
 import io.tidemark.broker.console.web.Formats;
+import io.tidemark.broker.console.web.Href;
+import io.tidemark.broker.console.web.MenuItem;
+import io.tidemark.broker.console.web.PageResult;
 import io.tidemark.broker.console.web.PageResult.Attachment;
+import io.tidemark.broker.console.web.PageResult.FullPage;
+import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.records.RecordJson;
 import io.tidemark.common.admin.records.SearchCursor;
-import io.tidemark.common.admin.records.SearchCursor.Span;
 import io.tidemark.common.admin.records.TopicSearch;
 import io.tidemark.common.admin.text.JsonLines;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Writes records to a file of JSON lines or CSV. A file has all that was asked for, or is refused. */
-final class RecordExport {
+/** Writes records to a file of JSON lines or CSV. A file that lacks some of them says so in its name. */
+public final class RecordExport {
     static final int MAX_CHARS = 4 << 20;
     private static final int TIMEOUT_MS = 40_000;
     private static final int RECORDS_AT_ONCE = 1_000;
     /** Where a spreadsheet may begin a formula. Some split cells at semicolons, and then ignore the quotes. */
     private static final Pattern FORMULA = Pattern
             .compile("(?:^|(?<=[;\\t\\r\\n]))(?=[ \"]{0,100}[=+@-]|[ \"]{100})");
+
+    /** Asks before an export that has skipped more than the pages have. */
+    public record IncompleteExport(String topic, String coverage, List<String> skipped,
+            Href anyway) implements View {}
 
     private final Visit visit;
     private final boolean isCsv;
@@ -42,22 +52,32 @@ final class RecordExport {
             file.write("\uFEFFpartition,offset,timestamp,key,value,headers,key format,value format\r\n");
     }
 
-    /** Searches again what a cursor has covered, oldest first. */
-    Attachment ofCoveredRange() throws CommandException {
+    /**
+     * Searches the range of a cursor again, oldest first in each partition. With the parameter {@code covered}, that is
+     * only the part that the pages have covered.
+     */
+    PageResult ofSearch() throws CommandException {
         SearchCursor shown = SearchCursor.decode(visit.require("cursor"));
-        SearchCursor range = shown.map(each -> Span.of(each.partition(), Math.min(each.origin(), each.at()),
-                Math.max(each.origin(), each.at())));
-        TopicSearch search = new RecordQuery(visit).search(range, 0, _ -> {});
+        boolean isPart = visit.flag("covered") && shown.left() > 0;
+        List<String> skipped = new ArrayList<>();
+        TopicSearch search = new RecordQuery(visit).search(isPart ? shown.coveredRange() : shown.wholeRange(), 0,
+                skipped::add);
+        addAll(search);
+        if (search.cursor().missed() > shown.missed() && !visit.flag("incomplete"))
+            return new FullPage(MenuItem.TOPICS, "Export", new IncompleteExport(visit.require("topic"),
+                    search.cursor().summary(), skipped, visit.here().with("incomplete", "on")));
+        return finish(isPart || !search.cursor().isComplete() ? "-incomplete" : "");
+    }
+
+    private void addAll(TopicSearch search) throws CommandException {
         long deadlineMs = visit.clock().monotonicMs() + TIMEOUT_MS;
         while (search.cursor().left() > 0) {
             if (visit.clock().monotonicMs() > deadlineMs)
-                throw tooMuch("takes more than " + Formats.duration(TIMEOUT_MS));
+                throw search.obstacles().isEmpty() ? tooMuch("takes more than " + Formats.duration(TIMEOUT_MS))
+                        : new CommandException("Nothing was exported. " + String.join(". ", search.obstacles()));
             for (ConsumerRecord<byte[], byte[]> each : search.next(RECORDS_AT_ONCE, false))
                 add(each);
         }
-        if (search.cursor().missed() > shown.missed())
-            throw new CommandException("Some of these records have been deleted meanwhile; show them again");
-        return finish();
     }
 
     RecordExport add(ConsumerRecord<byte[], byte[]> record) throws CommandException {
@@ -94,14 +114,16 @@ final class RecordExport {
         return '"' + FORMULA.matcher(text).replaceAll("'").replace("\"", "\"\"") + '"';
     }
 
-    Attachment finish() {
-        return new Attachment(visit.text("topic") + (isCsv ? ".csv" : ".jsonl"),
+    /** @param suffix follows the topic in the name of the file */
+    Attachment finish(String suffix) {
+        return new Attachment(visit.text("topic") + suffix + (isCsv ? ".csv" : ".jsonl"),
                 isCsv ? "text/csv; charset=utf-8" : "application/jsonl",
                 ByteBuffer.wrap(file.toString().getBytes(StandardCharsets.UTF_8)));
     }
 
     private static CommandException tooMuch(String reason) {
         return new CommandException("The export " + reason
-                + "; narrow the range, or use 'tidemark search --json' or 'tidemark consume --json'");
+                + "; narrow the range, export only the pages so far,"
+                + " or use 'tidemark search --json' or 'tidemark consume --json'");
     }
 }

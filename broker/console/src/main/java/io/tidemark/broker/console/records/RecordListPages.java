@@ -23,12 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 
 /** Lists the records that match a query, a step at a time. */
 public final class RecordListPages {
-    private static final int PREVIEW_BYTES = 8 << 10;
     /** How long a call goes on with further steps. A search shows its progress instead. */
     private static final int BROWSE_MS = 3_000;
     private static final int SEARCH_MS = 200;
@@ -83,7 +81,7 @@ public final class RecordListPages {
     public static void addTo(Routes routes) {
         routes.page("records", RecordListPages::page);
         routes.page("records-more", visit -> new PagePart(rows(visit)));
-        routes.page("records-export", visit -> new RecordExport(visit).ofCoveredRange());
+        routes.page("records-export", visit -> new RecordExport(visit).ofSearch());
     }
 
     /** A mistake in the query leaves the form on the page. */
@@ -136,18 +134,24 @@ public final class RecordListPages {
             throws CommandException {
         RecordQuery query = new RecordQuery(visit);
         boolean isBrowsing = query.filter().equals(ScanFilter.getDefaultInstance());
+        boolean isTail = visit.flag("tail");
         boolean isStopped = visit.flag("stopped");
         int before = visit.number("shown", 0, Paged.ROWS).orElse(0L).intValue();
-        TopicSearch search = query.search(cursor, PREVIEW_BYTES, notes::add);
-        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+        TopicSearch search = query.search(cursor, FieldText.LISTED_BYTES, notes::add);
+        RecordTexts texts = new RecordTexts(visit);
+        List<RecordText> records = new ArrayList<>();
         long deadlineMs = visit.clock().monotonicMs() + (isBrowsing ? BROWSE_MS : SEARCH_MS);
         for (boolean goesOn = !isStopped; goesOn && before + records.size() < Paged.ROWS
                 && search.cursor().left() > 0;) {
-            goesOn = visit.clock().monotonicMs() < deadlineMs;
-            records.addAll(search.next(Paged.ROWS - before - records.size(), isBrowsing && goesOn));
+            // A tail does not come back for the rest, so its last step takes what there is, in any order.
+            boolean isLastOfTail = isTail && visit.clock().monotonicMs() >= deadlineMs;
+            int room = Paged.ROWS - before - records.size();
+            // The next call scans again for matches that have not had their turn, so rare ones are taken singly.
+            int wanted = isBrowsing || isTail ? room : Math.min(room, 1 + records.size());
+            search.next(wanted, !isLastOfTail).forEach(each -> records.add(texts.forList(each)));
+            goesOn = isTail ? !isLastOfTail : visit.clock().monotonicMs() < deadlineMs || search.isWaiting();
         }
-        return new RecordRows(records.stream().map(new RecordTexts(visit)::of).toList(), notes,
-                new ArrayList<>(search.obstacles()), search.cursor(),
+        return new RecordRows(records, notes, new ArrayList<>(search.obstacles()), search.cursor(),
                 visit.here().without("shown").without("stopped"), before + records.size(), isStopped);
     }
 }

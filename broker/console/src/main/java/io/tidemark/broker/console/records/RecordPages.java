@@ -37,7 +37,7 @@ public final class RecordPages {
                 visit -> new FullPage(MenuItem.TOPICS, visit.require("topic"), new RecordDetails(
                         new RecordTexts(visit).of(read(visit)), source(visit),
                         FieldFormat.of(visit, RecordPart.VALUE))));
-        routes.page("record-export", visit -> new RecordExport(visit).add(read(visit)).finish());
+        routes.page("record-export", visit -> new RecordExport(visit).add(read(visit)).finish(""));
         routes.action("record-resend", RecordPages::resend);
     }
 

@@ -12,6 +12,7 @@ import io.tidemark.common.admin.records.SearchFilters;
 import io.tidemark.common.admin.records.TopicSearch;
 import io.tidemark.common.status.ScanFilter;
 import io.tidemark.common.status.ScanRequest;
+import io.tidemark.common.text.TypedText;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -28,7 +29,6 @@ record RecordQuery(Visit visit) {
     private static final int MAX_PARTITIONS = 200;
     private static final Pattern PARTITIONS = Pattern.compile("(\\d{1,9})(?:-(\\d{1,9}))?");
     private static final Pattern INTEGER = Pattern.compile("-?\\d+");
-    private static final Pattern HEX = Pattern.compile("\\p{XDigit}{2}(?: \\p{XDigit}{2})*+");
 
     /** Takes the key in the format of keys, and the text in that of values if it is valid there. */
     ScanFilter filter() throws CommandException {
@@ -39,7 +39,7 @@ record RecordQuery(Visit visit) {
                     .setKeyIsBinary(keyFormat().isInteger() || keyFormat() == FieldFormat.HEX);
         FieldFormat ofValues = FieldFormat.of(visit, RecordPart.VALUE);
         if ((ofValues.isInteger() && INTEGER.matcher(visit.text("text")).matches())
-                || (ofValues == FieldFormat.HEX && HEX.matcher(visit.text("text")).matches()))
+                || (ofValues == FieldFormat.HEX && TypedText.asHex(visit.text("text")).isPresent()))
             filter.setText(ByteString.copyFrom(ofValues.parse(visit.text("text")))).setTextIsBinary(true);
         // Without a condition the filter stays empty, which is how browsing is recognized.
         return filter
@@ -60,7 +60,8 @@ record RecordQuery(Visit visit) {
             throws CommandException {
         return new TopicSearch(visit.cluster(),
                 ScanRequest.newBuilder().setTopic(visit.require("topic")).setFilter(filter())
-                        .setReadCommitted(!visit.flag("uncommitted")).setPreviewBytes(previewBytes).build(),
+                        .setReadCommitted(!visit.flag("uncommitted")).setPreviewBytes(previewBytes)
+                        .setKeepsDecodable(true).build(),
                 cursor, notes);
     }
 

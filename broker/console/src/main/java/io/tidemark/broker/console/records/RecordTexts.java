@@ -33,11 +33,22 @@ public final class RecordTexts {
     private String registryFailure = "";
 
     RecordTexts(Visit visit) {
-        RegistryClient registry = visit.registryForParsing();
+        this(visit, visit.registryForParsing(), visit.text("topic"));
+    }
+
+    /** @param topic the one whose subjects the schemas belong to */
+    public RecordTexts(Visit visit, RegistryClient registry, String topic) {
         keyFormat = FieldFormat.of(visit, RecordPart.KEY);
         valueFormat = FieldFormat.of(visit, RecordPart.VALUE);
-        keys = new PayloadDecoder(registry, visit.text("topic"), RecordPart.KEY);
-        values = new PayloadDecoder(registry, visit.text("topic"), RecordPart.VALUE);
+        keys = new PayloadDecoder(registry, topic, RecordPart.KEY);
+        values = new PayloadDecoder(registry, topic, RecordPart.VALUE);
+    }
+
+    /** Returns the beginnings of the key and the value. */
+    public RecordText forList(ConsumerRecord<byte[], byte[]> record) {
+        RecordText whole = of(record);
+        return new RecordText(whole.topic(), whole.partition(), whole.offset(), whole.timestamp(),
+                whole.key().forList(), whole.value().forList(), List.of());
     }
 
     RecordText of(ConsumerRecord<byte[], byte[]> record) {
@@ -58,8 +69,10 @@ public final class RecordTexts {
         byte[] bytes = part.of(record);
         FieldFormat format = part == RecordPart.KEY ? keyFormat : valueFormat;
         TaggedPayload tagged = TaggedPayload.of(record, part).orElse(null);
-        if (tagged == null || bytes == null || bytes.length < size || format != FieldFormat.AUTOMATIC)
+        if (tagged == null || bytes == null || format != FieldFormat.AUTOMATIC)
             return FieldText.of(bytes, size, format, "");
+        if (bytes.length < size)
+            return FieldText.of(bytes, size, format, "it is too large");
         try {
             if (registryFailure.isEmpty()) {
                 DecodedPayload decoded = decoder.decode(tagged, SchemaLimits.MAX_VALUE_CHARS_IN_NODE);

@@ -1,29 +1,39 @@
 package io.tidemark.broker.console.schedules;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.tidemark.broker.console.records.FieldText;
+import io.tidemark.broker.console.records.RecordTexts;
+import io.tidemark.broker.console.records.RecordTexts.RecordText;
 import io.tidemark.broker.console.web.Formats;
 import io.tidemark.broker.console.web.Href;
 import io.tidemark.broker.console.web.MenuItem;
 import io.tidemark.broker.console.web.PageResult;
 import io.tidemark.broker.console.web.PageResult.FullPage;
 import io.tidemark.broker.console.web.PageResult.SeeOther;
+import io.tidemark.broker.console.web.PageRight;
 import io.tidemark.broker.console.web.Paged;
 import io.tidemark.broker.console.web.Routes;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.registry.RegistryClient;
 import io.tidemark.common.admin.schedules.CancelOutcome;
 import io.tidemark.common.admin.schedules.ScheduleClient;
+import io.tidemark.common.admin.schedules.ScheduleContents;
 import io.tidemark.common.admin.schedules.ScheduleLine;
 import io.tidemark.common.admin.schedules.ScheduleOverview;
+import io.tidemark.common.status.ScanRequest;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Lists and cancels the schedules of a topic. An address has an id in base64, since it may be any bytes. */
 public final class SchedulePages {
-    /** With {@code isSearch}, the overview has only the schedule with one id, and the counts of its partition. */
-    public record ScheduleTab(ScheduleOverview overview, boolean isSearch, long nowMs,
-            Href here) implements View {}
+    /**
+     * @param contents the keys and values that the user may read
+     * @param isSearch whether the overview has only the schedule with one id, and the counts of its partition
+     */
+    public record ScheduleTab(ScheduleOverview overview, Map<ScheduleLine, RecordText> contents, boolean isSearch,
+            long nowMs, Href here) implements View {}
 
     public record CancelScheduleForm(String topic, ScheduleLine schedule) implements View {}
 
@@ -39,9 +49,27 @@ public final class SchedulePages {
         ScheduleClient client = client(visit);
         String sought = visit.text("q");
         ScheduleOverview overview = sought.isEmpty() ? client.earliest(Paged.ROWS)
-                : client.withId(sought.getBytes(UTF_8));
+                : client.withId(client.idOf(sought));
         return new FullPage(MenuItem.TOPICS, overview.topic(),
-                new ScheduleTab(overview, !sought.isEmpty(), visit.clock().wallMs(), visit.here()));
+                new ScheduleTab(overview, contents(visit, overview), !sought.isEmpty(), visit.clock().wallMs(),
+                        visit.here()));
+    }
+
+    /** The schemas are those of each schedule's target. */
+    private static Map<ScheduleLine, RecordText> contents(Visit visit, ScheduleOverview overview)
+            throws CommandException {
+        if (visit.lacks(PageRight.TOPIC_READ))
+            return Map.of();
+        ScanRequest query = ScanRequest.newBuilder().setTopic(overview.topic())
+                .setPreviewBytes(FieldText.LISTED_BYTES).setKeepsDecodable(true).build();
+        RegistryClient registry = visit.registryForParsing();
+        Map<String, RecordTexts> byTarget = new HashMap<>();
+        Map<ScheduleLine, RecordText> texts = new HashMap<>();
+        ScheduleContents.read(visit.cluster(), query, overview.earliest())
+                .forEach((schedule, record) -> texts.put(schedule,
+                        byTarget.computeIfAbsent(schedule.target(), target -> new RecordTexts(visit, registry, target))
+                                .forList(record)));
+        return texts;
     }
 
     private static PageResult preview(Visit visit) throws CommandException {

@@ -6,6 +6,7 @@ import io.tidemark.broker.registry.state.RegistryImage;
 import io.tidemark.broker.registry.state.RegistryImages;
 import io.tidemark.broker.registry.state.SubjectName;
 import io.tidemark.broker.registry.state.SubjectVersion;
+import io.tidemark.common.schema.DecimalForm;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.SchemaLimits;
@@ -25,7 +26,7 @@ public record ValueSchemas(RegistryImages images, ParsedSchemas schemas) {
     /** Owned by one thread, which it blocks. */
     public interface JsonDecoder {
         /**
-         * Returns a value as JSON, or unchanged if it names no schema.
+         * Returns a value as JSON with decimals as numbers, or unchanged if it names no schema.
          *
          * @param header the value of the header that may name it
          * @throws IOException if it cannot be decoded
@@ -66,7 +67,7 @@ public record ValueSchemas(RegistryImages images, ParsedSchemas schemas) {
             if (version == null)
                 throw new IOException("unknown " + id);
             return version.content().type() == SchemaType.JSON ? field.payload(SchemaType.JSON)
-                    : StandardCharsets.UTF_8.encode(decode(version, field));
+                    : StandardCharsets.UTF_8.encode(decode(version, field, DecimalForm.NUMBER));
         }
 
         @Override
@@ -75,7 +76,7 @@ public record ValueSchemas(RegistryImages images, ParsedSchemas schemas) {
             SchemaIdentifier id = field.schema();
             SubjectVersion version = id == null ? null : find(id);
             try {
-                return version == null ? null : decode(version, field);
+                return version == null ? null : decode(version, field, DecimalForm.STRING);
             } catch (IOException e) {
                 // A 64-bit integer above 16 million begins like a payload of one of the first schemas.
                 if (header == null && field.length() == Long.BYTES)
@@ -107,13 +108,14 @@ public record ValueSchemas(RegistryImages images, ParsedSchemas schemas) {
             return image;
         }
 
-        private String decode(SubjectVersion version, SerializedField field) throws IOException {
+        private String decode(SubjectVersion version, SerializedField field, DecimalForm decimals)
+                throws IOException {
             try {
                 ByteBuffer payload = field.payload(version.content().type());
                 return version.content().type() == SchemaType.JSON
                         ? JsonSchema.toJsonUnvalidated(payload, SchemaLimits.MAX_VALUE_CHARS_IN_NODE)
-                        : registry.schemas.of(image(), version).toJson(payload,
-                                SchemaLimits.MAX_VALUE_CHARS_IN_NODE);
+                        : registry.schemas.of(image(), version).show(payload,
+                                SchemaLimits.MAX_VALUE_CHARS_IN_NODE, decimals);
             } catch (InvalidPayloadException | InvalidSchemaException | RegistryException e) {
                 throw new IOException(e);
             }

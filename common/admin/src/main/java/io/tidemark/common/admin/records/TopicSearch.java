@@ -1,19 +1,12 @@
 package io.tidemark.common.admin.records;
 
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.admin.PollingPause;
 import io.tidemark.common.admin.cluster.ClusterClient;
-import io.tidemark.common.admin.cluster.NodeStatusResult;
-import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
-import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
-import io.tidemark.common.admin.cluster.TopicPartitions;
-import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.status.ScanGap;
 import io.tidemark.common.status.ScanRange;
 import io.tidemark.common.status.ScanRequest;
 import io.tidemark.common.status.ScanResponse;
-import io.tidemark.common.status.SearchPart;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,36 +18,45 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.apache.kafka.clients.admin.TopicDescription;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** A search on all leaders of a topic at once. It follows changes of leaders. */
+/**
+ * A search on all leaders of a topic at once. It follows changes of leaders.
+ *
+ * <p>To merge the partitions by time, it hands out a match only when no other partition can have an earlier turn. A
+ * partition that has no match yet shows that by its horizon, so a recent match need not wait for the end of the scan.
+ */
 public final class TopicSearch {
-    private static final Duration STEP_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_RANGES_PER_STEP = 1_000;
     private static final int RETRY_MS = 100;
-    /** After so many, the other partitions no longer wait for one to keep the order. */
-    private static final int PATIENT_FAILURES = 5;
+    /** The most that matches may take while they wait for their turn. */
+    private static final long MAX_HELD_BYTES = 4 << 20;
     private static final int MAX_NAMED = 5;
+    private static final Comparator<PartitionSearch> BY_TURN = Comparator.comparing(PartitionSearch::isOverdue)
+            .thenComparingLong(PartitionSearch::rank).thenComparingInt(PartitionSearch::partition);
 
-    private final ClusterClient cluster;
+    private final SearchLeaders cluster;
     private final ScanRequest request;
     private final SearchCursor start;
     private final Consumer<String> notes;
     private final Map<Integer, PartitionSearch> partitions = new TreeMap<>();
-    private final Map<Integer, Node> leaders = new HashMap<>();
+    private Map<Integer, Node> leaders = Map.of();
     private long gaps;
+    private boolean hasLeftOrder;
 
     /**
      * Continues at a cursor.
      *
      * @param query has the topic, the filter, the isolation and the size of previews
-     * @param notes receives the first offsets that cannot be searched
+     * @param notes receives the first offsets that cannot be searched, and why matches are out of order
      */
     public TopicSearch(ClusterClient cluster, ScanRequest query, SearchCursor start, Consumer<String> notes) {
+        this(new ClusterLeaders(cluster), query, start, notes);
+    }
+
+    public TopicSearch(SearchLeaders cluster, ScanRequest query, SearchCursor start, Consumer<String> notes) {
         this.cluster = cluster;
         this.start = start;
         this.notes = notes;
@@ -67,75 +69,84 @@ public final class TopicSearch {
     /**
      * Does one step, and returns some matches, or none.
      *
-     * @param isMerged whether to keep the order of time across partitions, for which it waits for a match of each
+     * @param isMerged whether to keep the order of time across partitions
      */
     public List<ConsumerRecord<byte[], byte[]>> next(int max, boolean isMerged) throws CommandException {
-        if (isMerged || partitions.values().stream().noneMatch(PartitionSearch::hasMatch))
-            step(isMerged ? Math.ceilDiv(max, Math.max(1, count(PartitionSearch::needsStep))) + 1 : max);
-        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
-        Queue<PartitionSearch> ready = new PriorityQueue<>(
-                Comparator.comparingLong(PartitionSearch::rank).thenComparingInt(PartitionSearch::partition));
-        partitions.values().stream().filter(PartitionSearch::hasMatch).forEach(ready::add);
-        while (records.size() < max && !ready.isEmpty()
-                && !(isMerged && count(each -> each.needsStep() && each.failures() < PATIENT_FAILURES) > 0)) {
-            PartitionSearch first = ready.remove();
-            records.add(first.take(request.getTopic()));
-            if (first.hasMatch())
-                ready.add(first);
-        }
+        if (turns(isMerged).min(BY_TURN).filter(PartitionSearch::hasMatch).isEmpty())
+            step(isMerged ? Math.min(max, Math.ceilDiv(max, Math.max(1, count(PartitionSearch::needsStep))) + 1)
+                    : max);
+        List<ConsumerRecord<byte[], byte[]>> records = take(max, isMerged);
+        if (isMerged && !records.isEmpty())
+            noteDisorder();
+        if (isMerged && partitions.values().stream().mapToLong(PartitionSearch::heldBytes).sum() > MAX_HELD_BYTES)
+            partitions.values().forEach(each -> each.holdAtMost(MAX_HELD_BYTES / partitions.size()));
         partitions.forEach((number, each) -> each.takeGaps(gap -> note(number, gap)));
         return records;
     }
 
+    /** Returns whether a merged search is held up by a partition that cannot be read, and will wait only briefly. */
+    public boolean isWaiting() {
+        return turns(true).min(BY_TURN).filter(each -> each.isFailing() && !each.isOverdue()).isPresent();
+    }
+
+    private Stream<PartitionSearch> turns(boolean isMerged) {
+        return partitions.values().stream().filter(each -> hasTurn(each, isMerged));
+    }
+
+    private static boolean hasTurn(PartitionSearch partition, boolean isMerged) {
+        return partition.hasMatch() || (isMerged && partition.needsStep());
+    }
+
+    private List<ConsumerRecord<byte[], byte[]>> take(int max, boolean isMerged) {
+        Queue<PartitionSearch> turns = new PriorityQueue<>(BY_TURN);
+        turns(isMerged).forEach(turns::add);
+        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+        while (records.size() < max && !turns.isEmpty() && turns.element().hasMatch()) {
+            PartitionSearch first = turns.remove();
+            records.add(first.take(request.getTopic()));
+            if (hasTurn(first, isMerged))
+                turns.add(first);
+        }
+        return records;
+    }
+
     private void step(int maxMatches) throws CommandException {
-        boolean isRetry = count(each -> each.failures() > 0) > 0;
-        if (isRetry && count(each -> each.needsStep() && each.failures() == 0) == 0)
-            PollingPause.ofMillis(RETRY_MS);
+        boolean isRetry = count(PartitionSearch::isFailing) > 0;
+        if (isRetry && count(each -> each.needsStep() && !each.isFailing()) == 0)
+            cluster.pause(RETRY_MS);
         if (isRetry || leaders.isEmpty())
-            findLeaders();
+            leaders = cluster.find(request.getTopic(), start.topicId());
         Map<Node, List<ScanRange>> ranges = new HashMap<>();
-        partitions.values().stream().filter(PartitionSearch::needsStep)
-                .sorted(Comparator.comparingInt(PartitionSearch::failures)
-                        .thenComparingLong(each -> each.span().covered()))
-                .forEach(each -> {
-                    Node leader = leaders.get(each.partition());
-                    if (leader == null)
-                        each.onObstacle("it has no leader");
-                    else
-                        ranges.computeIfAbsent(leader, _ -> new ArrayList<>()).add(each.rest());
-                });
-        Map<Node, NodeStatusRequest> requests = new HashMap<>();
-        ranges.forEach((leader, all) -> requests.put(leader, NodeStatusRequest.newBuilder()
-                .setScan(request.toBuilder().setMaxMatchesPerRange(maxMatches)
-                        .addAllRanges(all.stream().limit(MAX_RANGES_PER_STEP).toList()))
-                .build()));
-        for (var each : cluster.nodeStatusClient().ask(requests, STEP_TIMEOUT).entrySet())
-            onResult(each.getKey(), each.getValue(), Objects.requireNonNull(ranges.get(each.getKey())));
+        // A leader may have time only for its first range, which must be the one that the others wait for.
+        partitions.values().stream().filter(PartitionSearch::needsStep).sorted(BY_TURN).forEach(each -> {
+            Node leader = leaders.get(each.partition());
+            if (leader == null)
+                each.onObstacle("it has no leader", cluster.monotonicMs());
+            else
+                ranges.computeIfAbsent(leader, _ -> new ArrayList<>()).add(each.rest());
+        });
+        Map<Node, ScanRequest> requests = new HashMap<>();
+        ranges.forEach((leader, all) -> requests.put(leader, request.toBuilder().setMaxMatchesPerRange(maxMatches)
+                .addAllRanges(all.stream().limit(MAX_RANGES_PER_STEP).toList()).build()));
+        cluster.scan(requests)
+                .forEach((leader, response) -> onResponse(response, Objects.requireNonNull(ranges.get(leader))));
     }
 
-    private void findLeaders() throws CommandException {
-        TopicDescription topic = cluster.topic(request.getTopic(), AclOperation.READ);
-        if (!topic.topicId().equals(start.topicId()))
-            throw new CommandException("The topic has been created again since the search began");
-        leaders.clear();
-        topic.partitions().stream().filter(TopicPartitions::hasLeader)
-                .forEach(each -> leaders.put(each.partition(), each.leader()));
-    }
-
-    private void onResult(Node leader, NodeStatusResult result, List<ScanRange> asked)
-            throws CommandException {
-        SearchPart part = result.part(SearchPart.class);
-        ScanResponse response = switch (result) {
-            case Answered _ when part.hasScan() -> part.getScan();
-            case NotAnswered silence -> ScanResponse.newBuilder()
-                    .setDelay("broker " + leader.id() + " leads it, but " + silence.detail()).build();
-            default -> throw new CommandException("Broker " + leader.id()
-                    + " cannot search: it is not Tidemark; use 'tidemark consume'",
-                    new UnsupportedVersionException("no scan in NodeStatus"));
-        };
-        response.getRangesList().forEach(each -> partition(each.getPartition()).onScanned(each));
+    private void onResponse(ScanResponse response, List<ScanRange> asked) {
+        long nowMs = cluster.monotonicMs();
+        response.getRangesList().forEach(each -> partition(each.getPartition()).onScanned(each, nowMs));
         if (response.getRangesCount() == 0)
-            asked.forEach(each -> partition(each.getPartition()).onObstacle(response.getDelay()));
+            asked.forEach(each -> partition(each.getPartition()).onObstacle(response.getDelay(), nowMs));
+    }
+
+    private void noteDisorder() {
+        List<Integer> overdue = partitions.values().stream().filter(PartitionSearch::isOverdue)
+                .map(PartitionSearch::partition).toList();
+        if (hasLeftOrder || overdue.isEmpty())
+            return;
+        hasLeftOrder = true;
+        notes.accept("The search has gone on without " + Wording.named("partition", overdue)
+                + ", whose matches may follow out of order");
     }
 
     private void note(int partition, ScanGap gap) {
@@ -166,7 +177,7 @@ public final class TopicSearch {
 
     /** Returns why some of the partitions make no progress. */
     public List<String> obstacles() {
-        return partitions.values().stream().filter(each -> each.failures() > 0).limit(MAX_NAMED)
+        return partitions.values().stream().filter(PartitionSearch::isFailing).limit(MAX_NAMED)
                 .map(PartitionSearch::obstacle).toList();
     }
 }

@@ -3,6 +3,7 @@ package io.tidemark.common.admin.redrive;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import io.tidemark.common.id.RedriveGroup;
+import io.tidemark.common.text.TypedKey;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -33,6 +34,10 @@ record HandledLetters(HandledOffsets offsets, List<RedrivePass> passes) {
 
     /** The bound on decompressed metadata, which anybody can write who may commit offsets of the group. */
     private static final int MAX_BYTES = 16 << 20;
+    /** How a pass has compared keys. It has not handled the letters that only a wider comparison selects. */
+    private static final int NO_KEY = 0;
+    private static final int EXACT_KEY = 1;
+    private static final int KEY_AS_SHOWN = 2;
 
     HandledLetters {
         passes = List.copyOf(passes);
@@ -71,13 +76,20 @@ record HandledLetters(HandledOffsets offsets, List<RedrivePass> passes) {
             for (String topic : each.filter().topics())
                 out.writeStringNoTag(topic);
             write(each.filter().reason(), out);
-            write(each.filter().key(), out);
+            writeKey(each.filter(), out);
             out.writeUInt32NoTag(each.origins().partitions().size());
             for (Map.Entry<String, Integer> origin : new TreeMap<>(each.origins().partitions()).entrySet()) {
                 out.writeStringNoTag(origin.getKey());
                 out.writeUInt32NoTag(origin.getValue());
             }
         }
+    }
+
+    private static void writeKey(LetterFilter filter, CodedOutputStream out) throws IOException {
+        TypedKey key = filter.key();
+        out.writeUInt32NoTag(key == null ? NO_KEY : filter.isKeyExact() ? EXACT_KEY : KEY_AS_SHOWN);
+        if (key != null)
+            out.writeStringNoTag(key.text());
     }
 
     private static void write(@Nullable String text, CodedOutputStream out) throws IOException {
@@ -115,7 +127,10 @@ record HandledLetters(HandledOffsets offsets, List<RedrivePass> passes) {
             Set<String> topics = new LinkedHashSet<>();
             for (int more = in.readUInt32(); more > 0; more--)
                 topics.add(in.readString());
-            LetterFilter filter = new LetterFilter(topics, readText(in), readText(in));
+            String reason = readText(in);
+            int keyKind = in.readUInt32();
+            LetterFilter filter = new LetterFilter(topics, reason,
+                    keyKind == NO_KEY ? null : new TypedKey(in.readString()), keyKind == EXACT_KEY);
             Map<String, Integer> origins = new TreeMap<>();
             for (int more = in.readUInt32(); more > 0; more--)
                 origins.put(in.readString(), in.readUInt32());

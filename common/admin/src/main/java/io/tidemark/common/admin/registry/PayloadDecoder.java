@@ -3,6 +3,7 @@ package io.tidemark.common.admin.registry;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.records.RecordPart;
 import io.tidemark.common.admin.text.RawJson;
+import io.tidemark.common.schema.DecimalForm;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.ParsedSchema;
@@ -25,25 +26,11 @@ public final class PayloadDecoder {
     /** @param parsed null for a JSON schema, whose payloads are shown even if they do not match it */
     private record WriterSchema(int id, boolean isProtobuf, @Nullable ParsedSchema parsed) {
 
-        /** The serializer of kafkajs writes Protobuf without message indexes, and by default the first message. */
         String toJson(ByteBuffer payload, int maxChars) {
-            if (parsed == null)
-                return JsonSchema.toJsonUnvalidated(payload, maxChars);
-            try {
-                return parsed.toJson(payload, maxChars);
-            } catch (InvalidPayloadException e) {
-                if (!isProtobuf
-                        || (payload.hasRemaining() && Byte.toUnsignedInt(payload.get(0)) < MIN_PROTOBUF_TAG))
-                    throw e;
-                return parsed.toJson(
-                        ByteBuffer.allocate(1 + payload.remaining()).put(1, payload, 0, payload.remaining()),
-                        maxChars);
-            }
+            return parsed == null ? JsonSchema.toJsonUnvalidated(payload, maxChars)
+                    : parsed.show(payload, maxChars, DecimalForm.STRING);
         }
     }
-
-    /** A message begins with at least this byte, and the indexes of up to three levels with a smaller one. */
-    private static final int MIN_PROTOBUF_TAG = 8;
 
     /** The cache is emptied beyond this many characters of schemas, of which an entry counts at least a thousand. */
     private static final int MAX_CACHED_CHARS = 2 * SchemaLimits.MAX_RESOLVED_CHARS;

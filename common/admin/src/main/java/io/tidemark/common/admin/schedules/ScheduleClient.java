@@ -99,6 +99,11 @@ public final class ScheduleClient {
                 SchedulesRequest.newBuilder().addAllCountedTargets(targets));
     }
 
+    /** Returns the id of the pending schedule that the tools show as this text, or else the text's own bytes. */
+    public byte[] idOf(String typed) throws CommandException {
+        return new ScheduleIdSearch(this, cluster, topic, clock).resolve(typed);
+    }
+
     /** Returns the schedule with an id if it is pending, and the counts of its partition alone. */
     public ScheduleOverview withId(byte[] id) throws CommandException {
         ScheduleOverview found = ask(List.of(partitionOf(id).partition()),

@@ -20,6 +20,9 @@ import org.apache.kafka.common.utils.Utils;
 public record ScheduleLine(ByteBuffer id, long dueMs, String target, Optional<Integer> targetPartition,
         int valueBytes,
         int partition, long offset, Optional<String> heldBecause) {
+    /** Leaders refuse a longer one. */
+    static final int MAX_ID_BYTES = 1 << 10;
+    static final String BASE64_NOTE = " (base64)";
     static final Comparator<ScheduleLine> EARLIEST_FIRST = Comparator.comparingLong(ScheduleLine::dueMs)
             .thenComparingInt(ScheduleLine::partition).thenComparingLong(ScheduleLine::offset);
 
@@ -33,7 +36,7 @@ public record ScheduleLine(ByteBuffer id, long dueMs, String target, Optional<In
     /** Returns the id as text, or in base64 with a note if it is no text. It is not sanitized. */
     public String idText() {
         byte[] bytes = Utils.toArray(id);
-        return TextEncoding.isUtf8(bytes) ? new String(bytes, UTF_8) : idInBase64() + " (base64)";
+        return TextEncoding.isUtf8(bytes) ? new String(bytes, UTF_8) : idInBase64() + BASE64_NOTE;
     }
 
     public String idInBase64() {

@@ -7,6 +7,7 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.redrive.RedriveLoop.LetterRange;
 import io.tidemark.common.admin.redrive.RedriveLoop.Services;
 import io.tidemark.common.admin.redrive.RedriveLoop.Wanted;
+import io.tidemark.common.text.TypedKey;
 import io.tidemark.sim.SimulatedClock;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -143,6 +144,32 @@ class RedriveLoopTest {
         assertThat(destination.origins).endsWith(7L, 12L, 17L, 22L, 27L);
         assertThat(run().sent()).isEqualTo(21);
         assertThat(run().sent()).isZero();
+    }
+
+    @Test
+    void aKeyInJsonSelectsEachSpelling() throws Exception {
+        write(3);
+        List<String> keys = List.of("{\"shop\":\"Köln\"}", "{\"shop\":\"Bonn\"}", "{\"shop\": \"K\\u00f6ln\"}");
+        originals.log(LetterFixture.ORDERS, 0, 3, IntStream.range(0, 3)
+                .mapToObj(i -> LetterFixture.record(LetterFixture.ORDERS, i, 0, keys.get(i), "v", Map.of())).toList());
+
+        run(null, "{ \"shop\": \"Köln\" }", Long.MAX_VALUE, MAX_METADATA);
+
+        assertThat(destination.origins).containsExactly(0L, 2L);
+    }
+
+    @Test
+    void aStoredPassThatHasComparedBytesHasNotHandledOtherSpellings() {
+        for (boolean isKeyExact : List.of(true, false)) {
+            RedrivePass pass = new RedrivePass(0, 9, new LetterFilter(Set.of(), null, new TypedKey("[1,2]"), isKeyExact),
+                    new OriginTopics(Map.of()));
+
+            LetterFilter stored = HandledLetters.of(new HandledLetters(new HandledOffsets(0), List.of(pass)).toCommit())
+                    .passes().getFirst().filter();
+
+            assertThat(stored).isEqualTo(pass.filter());
+            assertThat(stored.matchesKey(LetterFixture.bytes("[1, 2]"))).isEqualTo(!isKeyExact);
+        }
     }
 
     @Test

@@ -62,7 +62,7 @@ final class AvroBinaries {
         if (notation == BinaryNotation.READABLE || !value.isTextual())
             return fromReadable(type, value);
         // Any mistyped amount, such as "12,50", is also the bytes of another one.
-        if (logicalName(type).endsWith("decimal"))
+        if (isDecimal(type))
             throw AvroMismatch.ambiguous(value, "an amount or Avro's bytes of another one; "
                     + "send the amount as a JSON number, without quotes");
         // The bytes of any duration below a few million days have zeros, and no text has.
@@ -106,6 +106,10 @@ final class AvroBinaries {
         if (!value.isTextual() || !ISO_8859_1.newEncoder().canEncode(value.asText()))
             throw AvroMismatch.expected("bytes, as a string of the characters U+0000 to U+00FF", value);
         return value.asText().getBytes(ISO_8859_1);
+    }
+
+    static boolean isDecimal(Schema type) {
+        return logicalName(type).endsWith("decimal");
     }
 
     private static String logicalName(Schema type) {

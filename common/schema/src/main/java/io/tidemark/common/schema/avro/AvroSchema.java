@@ -2,6 +2,7 @@ package io.tidemark.common.schema.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.common.schema.CompatibilityPolicy;
+import io.tidemark.common.schema.DecimalForm;
 import io.tidemark.common.schema.Incompatibility;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.ParsedSchema;
@@ -110,13 +111,18 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public String toJson(ByteBuffer payload, int maxChars) {
+        return show(payload, maxChars, DecimalForm.STRING);
+    }
+
+    @Override
+    public String show(ByteBuffer payload, int maxChars, DecimalForm decimals) {
         SchemaLimits.requireAtMost(payload.remaining(), maxChars);
         validate(payload);
         byte[] bytes = new byte[payload.remaining()];
         payload.duplicate().get(bytes);
         try {
             return (isBareBytes() ? AvroBinaries.toJson(schema, bytes)
-                    : AvroToJson.decode(schema, bytes, maxChars))
+                    : AvroToJson.decode(schema, bytes, maxChars, decimals))
                     .toString();
         } catch (AvroMismatch e) {
             throw e.toPayloadException();

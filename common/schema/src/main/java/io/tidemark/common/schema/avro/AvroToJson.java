@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.common.schema.DecimalForm;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.bounded.JsonTrees;
 import io.tidemark.common.schema.bounded.StepBudget;
@@ -22,22 +23,32 @@ final class AvroToJson {
     private final Decoder in;
     private final StepBudget values;
     private final StepBudget chars;
+    private final DecimalForm decimals;
 
-    private AvroToJson(byte[] payload, int maxChars) {
+    private AvroToJson(byte[] payload, int maxChars, DecimalForm decimals) {
+        this.decimals = decimals;
         values = limit(Math.min(JsonTrees.MAX_TOKENS, maxChars / 2), "values");
         in = DecoderFactory.get().binaryDecoder(payload, null);
         chars = limit(Math.min((long) payload.length + MAX_ADDED_CHARS, maxChars), "characters");
     }
 
-    static JsonNode decode(Schema schema, byte[] payload, int maxChars) {
+    static JsonNode decode(Schema schema, byte[] payload, int maxChars, DecimalForm decimals) {
         try {
-            return new AvroToJson(payload, maxChars).value(schema);
+            return new AvroToJson(payload, maxChars, decimals).value(schema);
         } catch (IOException e) {
             throw new InvalidPayloadException("Cannot decode the payload: " + e, e);
         }
     }
 
     private JsonNode value(Schema type) throws IOException {
+        return inWantedForm(type, read(type));
+    }
+
+    private JsonNode inWantedForm(Schema type, JsonNode value) {
+        return AvroBinaries.isDecimal(type) ? decimals.of(value) : value;
+    }
+
+    private JsonNode read(Schema type) throws IOException {
         values.spend(1);
         return switch (type.getType()) {
             case NULL -> NODES.nullNode();
@@ -72,8 +83,10 @@ final class AvroToJson {
         chars.spend(union.getTypes().size());
         int index = in.readIndex();
         Schema branch = union.getTypes().get(index);
-        JsonNode value = value(branch);
-        return AvroUnions.isUnambiguous(union, index, value)
+        // Whether the branch is named must not depend on the form of decimals, or the paths of fields would.
+        JsonNode usual = read(branch);
+        JsonNode value = inWantedForm(branch, usual);
+        return AvroUnions.isUnambiguous(union, index, usual)
                 ? value
                 : NODES.objectNode().set(counted(branch.getFullName()), value);
     }

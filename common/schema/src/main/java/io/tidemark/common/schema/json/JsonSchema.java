@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.common.schema.CompatibilityPolicy;
+import io.tidemark.common.schema.DecimalForm;
 import io.tidemark.common.schema.Incompatibility;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.ParsedSchema;
@@ -86,6 +87,11 @@ public final class JsonSchema implements ParsedSchema {
     public String toJson(ByteBuffer payload, int maxChars) {
         SchemaLimits.requireAtMost(payload.remaining(), maxChars);
         return validator().read(text(payload)).toString();
+    }
+
+    @Override
+    public String show(ByteBuffer payload, int maxChars, DecimalForm decimals) {
+        return toJsonUnvalidated(payload, maxChars);
     }
 
     @Override

@@ -15,6 +15,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.util.JsonFormat;
+import io.tidemark.common.schema.DecimalForm;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.schema.bounded.JsonErrors;
@@ -73,14 +74,14 @@ final class ProtobufJson {
             throw new InvalidPayloadException("The value could take too much memory");
     }
 
-    String print(Descriptor type, ByteBuffer body, int maxChars) {
+    String print(Descriptor type, ByteBuffer body, int maxChars, DecimalForm decimals) {
         try {
             CodedInputStream in = CodedInputStream.newInstance(body.slice());
             in.setRecursionLimit(SchemaLimits.MAX_DEPTH);
             Writer text = limited(maxChars);
             printer.appendTo(DynamicMessage.parseFrom(type, in), text);
             JsonNode tree = READER.readTree(text.toString());
-            return mapDecimals(type, tree, ProtobufJson::decimalText).toString();
+            return mapDecimals(type, tree, each -> decimalText(each, decimals)).toString();
         } catch (IOException | RuntimeException e) {
             throw new InvalidPayloadException(
                     "Cannot show '" + type.getFullName() + "' as JSON: " + e.getMessage(), e);
@@ -173,7 +174,7 @@ final class ProtobufJson {
                 .orElse(null);
     }
 
-    private static JsonNode decimalText(JsonNode message) {
+    private static JsonNode decimalText(JsonNode message, DecimalForm form) {
         byte[] unscaled = Base64.getDecoder().decode(message.path("value").asText());
         int scale = message.path("scale").asInt();
         if (unscaled.length > MAX_DECIMAL_CHARS || scale > MAX_DECIMAL_CHARS)
@@ -181,7 +182,7 @@ final class ProtobufJson {
         BigDecimal number = new BigDecimal(unscaled.length == 0 ? BigInteger.ZERO : new BigInteger(unscaled),
                 scale);
         String text = scale < 0 ? number.toString() : number.toPlainString();
-        return text.length() > MAX_DECIMAL_CHARS ? message : TextNode.valueOf(text);
+        return text.length() > MAX_DECIMAL_CHARS ? message : form.of(TextNode.valueOf(text));
     }
 
     private static JsonNode decimalMessage(JsonNode text) {

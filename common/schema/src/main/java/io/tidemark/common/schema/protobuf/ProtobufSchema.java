@@ -7,7 +7,9 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.squareup.wire.schema.internal.parser.ProtoFileElement;
 import io.tidemark.common.schema.CompatibilityPolicy;
+import io.tidemark.common.schema.DecimalForm;
 import io.tidemark.common.schema.Incompatibility;
+import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.ParsedSchema;
 import io.tidemark.common.schema.SchemaLimits;
@@ -25,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A Protobuf file, linked with its imports. */
 public final class ProtobufSchema implements ParsedSchema {
+    /** A message begins with at least this byte, and the indexes of up to three levels with a smaller one. */
+    private static final int MIN_TAG = 8;
 
     private final String canonicalText;
     private final FileDescriptor file;
@@ -133,12 +137,29 @@ public final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public String toJson(ByteBuffer payload, int maxChars) {
+        return toJson(payload, maxChars, DecimalForm.STRING);
+    }
+
+    /** The serializer of kafkajs writes no message indexes, and by default the first message. */
+    @Override
+    public String show(ByteBuffer payload, int maxChars, DecimalForm decimals) {
+        try {
+            return toJson(payload, maxChars, decimals);
+        } catch (InvalidPayloadException e) {
+            if (payload.hasRemaining() && Byte.toUnsignedInt(payload.get(payload.position())) < MIN_TAG)
+                throw e;
+            return toJson(ByteBuffer.allocate(1 + payload.remaining()).put(1, payload, payload.position(),
+                    payload.remaining()), maxChars, decimals);
+        }
+    }
+
+    private String toJson(ByteBuffer payload, int maxChars, DecimalForm decimals) {
         SchemaLimits.requireAtMost(payload.remaining(), maxChars);
         ByteBuffer body = payload.duplicate();
         Descriptor type = MessageIndexes.read(file, body);
         validator.validate(type, body);
         json.requireAffordable(body, maxChars);
-        return json.print(type, body, maxChars);
+        return json.print(type, body, maxChars, decimals);
     }
 
     @Override

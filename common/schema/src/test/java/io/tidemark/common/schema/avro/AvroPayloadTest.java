@@ -6,6 +6,7 @@ import static io.tidemark.common.schema.parse.SchemaLiterals.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.common.schema.DecimalForm;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.ParsedSchema;
 import java.io.ByteArrayOutputStream;
@@ -191,5 +192,20 @@ class AvroPayloadTest {
         assertThatThrownBy(
                 () -> avro(record("R", type)).validate(ByteBuffer.wrap(HexFormat.of().parseHex(hex))))
                 .isInstanceOf(InvalidPayloadException.class).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'type':'bytes','logicalType':'decimal','precision':4,'scale':2} | 12.5 | 12.50
+            ['null',{'type':'bytes','logicalType':'big-decimal'}] | 1.50 | 1.50
+            {'type':'array','items':{'type':'fixed','name':'F','size':2,'logicalType':'decimal','precision':4}} | [7] | [7]
+            'string' | '1.10' | '1.10'
+            """)
+    void aSearchGetsDecimalsButNoStringsAsNumbers(String type, String typed, String shown) {
+        ParsedSchema schema = avro(record("R", type));
+        byte[] payload = schema.fromJson(quoted("{'a':" + typed + "}"), null, Integer.MAX_VALUE);
+
+        assertThat(schema.show(ByteBuffer.wrap(payload), Integer.MAX_VALUE, DecimalForm.NUMBER))
+                .isEqualTo(quoted("{'a':" + shown + "}"));
     }
 }

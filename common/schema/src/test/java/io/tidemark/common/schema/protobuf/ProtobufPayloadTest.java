@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
+import io.tidemark.common.schema.DecimalForm;
 import io.tidemark.common.schema.InvalidPayloadException;
 import io.tidemark.common.schema.SchemaLimits;
 import java.nio.ByteBuffer;
@@ -51,6 +52,16 @@ class ProtobufPayloadTest {
 
     private static ByteString field(int number, ByteString content) {
         return UnknownFieldSet.newBuilder().mergeLengthDelimitedField(number, content).build().toByteString();
+    }
+
+    @Test
+    void aSearchGetsDecimalsAsNumbersAlsoFromAPayloadWithoutIndexes() {
+        ByteBuffer payload = ByteBuffer.wrap(
+                schema.fromJson("{\"note\":\"1.10\",\"prices\":{\"a\":\"12.50\"}}", null, Integer.MAX_VALUE));
+
+        for (int start : new int[] {0, 1})
+            assertThat(schema.show(payload.position(start), Integer.MAX_VALUE, DecimalForm.NUMBER))
+                    .contains("\"note\":\"1.10\"", "\"a\":12.50");
     }
 
     @Test

@@ -15,6 +15,9 @@ class ConsoleIT {
     class OfRecords extends RecordPageCases {}
 
     @Nested
+    class OfSearches extends SearchPageCases {}
+
+    @Nested
     class OfReading extends ReadingPageCases {}
 
     @Nested

@@ -59,4 +59,38 @@ class SchedulePageCases extends PageCases {
         assertThat(cluster.run(ConsoleCluster.ADMIN, "schedules", "list", "reminders").out())
                 .contains("invoice-17", "1 pending schedule");
     }
+
+    @Test
+    void aRowShowsKeyAndValueToAReaderAndAnIdInJsonIsCancelledInAnySpelling() throws Exception {
+        cluster.createTopic("dunned", 1);
+        cluster.admin.createTopics(List.of(new NewTopic("dunning", 3, (short) ConsoleCluster.NODES)
+                .configs(Map.of("scheduler.enable", "true", "cleanup.policy", "compact")))).all().get();
+        try (Producer<String, String> producer = new KafkaProducer<>(cluster.settings(ConsoleCluster.ADMIN),
+                new StringSerializer(), new StringSerializer())) {
+            for (String id : List.of("{\"to\": \"K\\u00f6ln\"}", "[1,2]", "[1, 2]")) {
+                ProducerRecord<String, String> schedule = new ProducerRecord<>("dunning", id, "pay now");
+                schedule.headers().add("scheduler-delay-ms", "3600000".getBytes(UTF_8))
+                        .add("scheduler-target-topic", "dunned".getBytes(UTF_8))
+                        .add("scheduler-target-key", "customer-7".getBytes(UTF_8));
+                producer.send(schedule).get();
+            }
+        }
+        cluster.addUser("wanda");
+        cluster.grant("wanda", AclOperation.WRITE, ResourceType.TOPIC, "dunning");
+        cluster.grant("wanda", AclOperation.WRITE, ResourceType.TOPIC, "dunned");
+
+        browser.open("topic-schedules?name=dunning").await("dunned customer-7 pay now");
+        assertThat(cluster.run(ConsoleCluster.ADMIN, "schedules", "list", "dunning").out())
+                .containsPattern("customer-7 +pay now");
+        assertThat(browser.logIn("wanda").open("topic-schedules?name=dunning").reloadUntil("needs Read on dunning").text())
+                .doesNotContain("customer-7", "pay now");
+        assertThat(cluster.run("wanda", "schedules", "list", "dunning").out()).contains("3 pending")
+                .doesNotContain("pay now");
+
+        assertThat(cluster.run("wanda", "schedules", "cancel", "dunning", "[ 1, 2 ]").err())
+                .contains("'[1,2]'", "'[1, 2]'");
+        assertThat(cluster.run("wanda", "schedules", "cancel", "dunning", "{\"to\":\"Köln\"}", "[1, 2]").exitCode())
+                .isZero();
+        assertThat(cluster.run("wanda", "schedules", "list", "dunning").out()).contains("[1,2]", "1 pending");
+    }
 }

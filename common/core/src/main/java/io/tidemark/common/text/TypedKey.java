@@ -46,7 +46,8 @@ public final class TypedKey {
     }
 
     public boolean matches(ByteBuffer key) {
-        return spellings.contains(key) || (hasMoreSpellings() && JsonKeys.spell(key).map(ByteBuffer::wrap).equals(json));
+        return spellings.contains(key)
+                || (hasMoreSpellings() && JsonKeys.spell(key).map(ByteBuffer::wrap).equals(json));
     }
 
     @Override

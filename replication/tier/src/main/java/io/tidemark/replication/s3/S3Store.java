@@ -126,7 +126,7 @@ final class S3Store implements ObjectStore {
             deleteBatch(keys.subList(from, Math.min(keys.size(), from + MAX_DELETIONS)));
     }
 
-    /** Not quietly: some stores then answer without a body, which is also what a proxy that has lost the request does. */
+    /** It is not quiet, since some stores then answer without a body, which confirms nothing. */
     private void deleteBatch(List<ObjectIdentifier> keys) throws IOException {
         DeleteObjectsResponse response = call(() -> client.deleteObjects(
                 request -> request.bucket(bucket.name()).delete(batch -> batch.objects(keys).quiet(false))));

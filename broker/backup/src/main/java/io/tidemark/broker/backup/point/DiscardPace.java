@@ -7,8 +7,8 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the uploads of failed attempts may be discarded again. They may have records that no point needs any more,
- * but a store that is simply too small must not be filled again and again. Used by the jobs of one queue.
+ * Decides when the uploads of failed attempts may be discarded again. They may have records that no point needs any
+ * more, but a store that is simply too small must not be filled again and again. Used by the jobs of one queue.
  */
 final class DiscardPace {
     static final long INTERVAL_MS = 3_600_000;

@@ -133,8 +133,8 @@ final class PointRetention {
     }
 
     /**
-     * The uploads of a deleted topic, or of a broker that has restarted, are of no use. They would expire only after the
-     * point that they keep from being made.
+     * The uploads of a deleted topic, or of a broker that has restarted, are of no use. They would expire only after
+     * the point that they keep from being made.
      */
     private boolean discardUploads(BackupJob job, PointName unfinished) throws IOException {
         Set<Uuid> topics = TopicScope.savedIds(context.image(), context.config(BackupKeys.BACKUP_EXCLUDE_TOPICS));

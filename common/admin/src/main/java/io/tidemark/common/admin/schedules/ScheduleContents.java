@@ -25,8 +25,8 @@ public final class ScheduleContents {
     private ScheduleContents() {}
 
     /**
-     * Returns the records with the keys that they get at their targets, without those that cannot be read now or by this
-     * user.
+     * Returns the records with the keys that they get at their targets, without those that cannot be read now or by
+     * this user.
      *
      * @param query has the topic of the schedules and the size of previews
      */

@@ -33,7 +33,8 @@ record ScheduleIdSearch(ScheduleClient schedules, ClusterClient cluster, TopicDe
     private static final int SEARCH_TIMEOUT_MS = 10_000;
     private static final int MAX_SPELLINGS = 100;
     private static final Pattern BASE64 = Pattern.compile(
-            "((?:[A-Za-z0-9+/]{4})*+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?)" + Pattern.quote(ScheduleLine.BASE64_NOTE));
+            "((?:[A-Za-z0-9+/]{4})*+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?)"
+                    + Pattern.quote(ScheduleLine.BASE64_NOTE));
 
     /** Returns the typed bytes if no spelling is pending. */
     byte[] resolve(String typed) throws CommandException {

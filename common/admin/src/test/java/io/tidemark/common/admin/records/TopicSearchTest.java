@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Six partitions on one leader, which scans a thousand offsets in a step. Offset N of partition P has the time 6N + P. */
+/** One leader has six partitions, and scans 1,000 offsets in a step. Offset N of partition P has the time 6N + P. */
 class TopicSearchTest {
     private static final int PARTITIONS = 6;
     private static final int OFFSETS_PER_STEP = 1_000;

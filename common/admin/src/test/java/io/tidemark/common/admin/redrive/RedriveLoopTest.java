@@ -161,8 +161,8 @@ class RedriveLoopTest {
     @Test
     void aStoredPassThatHasComparedBytesHasNotHandledOtherSpellings() {
         for (boolean isKeyExact : List.of(true, false)) {
-            RedrivePass pass = new RedrivePass(0, 9, new LetterFilter(Set.of(), null, new TypedKey("[1,2]"), isKeyExact),
-                    new OriginTopics(Map.of()));
+            RedrivePass pass = new RedrivePass(0, 9,
+                    new LetterFilter(Set.of(), null, new TypedKey("[1,2]"), isKeyExact), new OriginTopics(Map.of()));
 
             LetterFilter stored = HandledLetters.of(new HandledLetters(new HandledOffsets(0), List.of(pass)).toCommit())
                     .passes().getFirst().filter();

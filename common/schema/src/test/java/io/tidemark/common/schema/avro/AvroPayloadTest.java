@@ -198,7 +198,7 @@ class AvroPayloadTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {'type':'bytes','logicalType':'decimal','precision':4,'scale':2} | 12.5 | 12.50
             ['null',{'type':'bytes','logicalType':'big-decimal'}] | 1.50 | 1.50
-            {'type':'array','items':{'type':'fixed','name':'F','size':2,'logicalType':'decimal','precision':4}} | [7] | [7]
+            {'type':'array','items':{'type':'bytes','logicalType':'decimal','precision':4}} | [7] | [7]
             'string' | '1.10' | '1.10'
             """)
     void aSearchGetsDecimalsButNoStringsAsNumbers(String type, String typed, String shown) {

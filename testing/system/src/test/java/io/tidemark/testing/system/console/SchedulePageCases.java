@@ -82,8 +82,8 @@ class SchedulePageCases extends PageCases {
         browser.open("topic-schedules?name=dunning").await("dunned customer-7 pay now");
         assertThat(cluster.run(ConsoleCluster.ADMIN, "schedules", "list", "dunning").out())
                 .containsPattern("customer-7 +pay now");
-        assertThat(browser.logIn("wanda").open("topic-schedules?name=dunning").reloadUntil("needs Read on dunning").text())
-                .doesNotContain("customer-7", "pay now");
+        assertThat(browser.logIn("wanda").open("topic-schedules?name=dunning")
+                .reloadUntil("needs Read on dunning").text()).doesNotContain("customer-7", "pay now");
         assertThat(cluster.run("wanda", "schedules", "list", "dunning").out()).contains("3 pending")
                 .doesNotContain("pay now");
 

@@ -27,8 +27,9 @@ class SearchPageCases extends PageCases {
         try (Producer<String, String> producer = new KafkaProducer<>(cluster.settings(ConsoleCluster.ADMIN),
                 new StringSerializer(), new StringSerializer())) {
             for (int i = 0; i < 274; i++) {
-                var _ = producer.send(new ProducerRecord<>("sought", i / 20 % 6, startMs + i, null,
-                        i == 1 ? "no json" : "{\"n\":%d,\"city\":\"%s\"}".formatted(i, i % 2 == 0 ? "K\\u00f6ln" : "Bonn")));
+                String json = "{\"n\":%d,\"city\":\"%s\"}".formatted(i, i % 2 == 0 ? "K\\u00f6ln" : "Bonn");
+                var _ = producer.send(
+                        new ProducerRecord<>("sought", i / 20 % 6, startMs + i, null, i == 1 ? "no json" : json));
             }
         }
         List<Integer> newestFirst = IntStream.range(0, 137).mapToObj(each -> 2 * each).toList().reversed();

@@ -92,7 +92,7 @@ groups:
           severity: critical
         annotations:
           summary: "The disk of {{ $labels.directory }} on {{ $labels.instance }} is full"
-          description: "The node refuses records until there is room. 'tidemark brokers list' shows the space of all brokers; 'tidemark records delete' and a lower retention.ms free some."
+          description: "The node refuses records until there is room. 'tidemark brokers list' shows the space of all brokers, and 'tidemark topics list' the large topics; 'tidemark records delete' and a lower retention.ms free some."
 
       # The nodes forecast an hour at most.
       - alert: TidemarkDiskFillsUp
@@ -209,6 +209,45 @@ groups:
         annotations:
           summary: "The group {{ $labels.consumergroup }} is {{ $value | humanizeDuration }} late with {{ $labels.topic }}"
           description: "'tidemark explain group GROUP' says whether it has no members, rebalances, or does not make progress."
+
+      # It waits less than the five minutes after which a consumer that hangs leaves its group by default.
+      - alert: TidemarkGroupNeverCommitted
+        expr: max by (consumergroup, topic) (tidemark_consumergroup_uncommitted_lag{job="tidemark"}) > 0
+        for: 3m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The group {{ $labels.consumergroup }} has committed nothing in partitions of {{ $labels.topic }}, where up to {{ $value }} records wait"
+          description: "A member hangs before its first commit, or began at the end and does not commit. 'tidemark explain group GROUP' names it."
+
+  - name: tidemark-queues
+    rules:
+      - alert: TidemarkQueueLate
+        expr: max by (group, topic) (tidemark_share_oldest_record_age_seconds{job="tidemark"}) > 300
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A record of {{ $labels.topic }} has waited for {{ $value | humanizeDuration }} in the queue {{ $labels.group }}"
+          description: "'tidemark explain group GROUP' says whether it has no workers, a record is stuck, or its dead letters cannot be written."
+
+      - alert: TidemarkQueueGrows
+        expr: sum by (group, topic) (tidemark_share_backlog_records{job="tidemark"}) > 1000 and sum by (group, topic) (tidemark_share_backlog_records{job="tidemark"}) > sum by (group, topic) (tidemark_share_backlog_records{job="tidemark"} offset 15m)
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The backlog of the queue {{ $labels.group }} in {{ $labels.topic }} has grown to {{ $value }} records"
+          description: "Records arrive faster than its workers finish them. 'tidemark groups describe GROUP' shows the workers and what they hold."
+
+      - alert: TidemarkQueueDeadLetters
+        expr: sum by (group) (tidemark_share_dead_letters{job="tidemark"}) - (sum by (group) (tidemark_share_redriven_letters{job="tidemark"}) or 0 * sum by (group) (tidemark_share_dead_letters{job="tidemark"})) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The queue {{ $labels.group }} has up to {{ $value }} dead letters that were not sent back"
+          description: "Workers have rejected the records, or they were delivered too often. 'tidemark groups redrive GROUP' shows what it would send back."
 
   - name: tidemark-registry
     rules:

@@ -166,6 +166,72 @@ tests:
       - expr: ALERTS{alertstate="firing"}
         eval_time: 35m
 
+  # The workers of one queue die, and return after an hour. Another queue is long, but shrinks.
+  - interval: 1m
+    input_series:
+      - series: 'tidemark_share_backlog_records{job="tidemark", instance="a", group="dead", topic="t", partition="0"}'
+        values: 0+100x60 0x10
+      - series: 'tidemark_share_oldest_record_age_seconds{job="tidemark", instance="a", group="dead", topic="t", partition="0"}'
+        values: 0+60x60 0x10
+      - series: 'tidemark_share_backlog_records{job="tidemark", instance="a", group="busy", topic="t", partition="0"}'
+        values: 90000-100x70
+      - series: 'tidemark_share_oldest_record_age_seconds{job="tidemark", instance="a", group="busy", topic="t", partition="0"}'
+        values: 20x70
+    promql_expr_test:
+      - expr: ALERTS{alertname=~"TidemarkQueue.*", alertstate="firing"}
+        eval_time: 9m
+      - expr: count by (alertname, group) (ALERTS{alertname=~"TidemarkQueue.*", alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - labels: '{alertname="TidemarkQueueLate", group="dead"}'
+            value: 1
+      - expr: count by (alertname, group) (ALERTS{alertname=~"TidemarkQueue.*", alertstate="firing"})
+        eval_time: 50m
+        exp_samples:
+          - labels: '{alertname="TidemarkQueueLate", group="dead"}'
+            value: 1
+          - labels: '{alertname="TidemarkQueueGrows", group="dead"}'
+            value: 1
+      - expr: ALERTS{alertname=~"TidemarkQueue.*"}
+        eval_time: 63m
+
+  # Dead letters are sent back, which another broker reports, and then there is one more.
+  - interval: 1m
+    input_series:
+      - series: 'tidemark_share_dead_letters{job="tidemark", instance="a", group="failing"}'
+        values: 0 3x18 4x10
+      - series: 'tidemark_share_redriven_letters{job="tidemark", instance="b", group="failing"}'
+        values: _x10 3x20
+      - series: 'tidemark_share_dead_letters{job="tidemark", instance="a", group="well"}'
+        values: 0x30
+    promql_expr_test:
+      - expr: count by (group) (ALERTS{alertname="TidemarkQueueDeadLetters", alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - labels: '{group="failing"}'
+            value: 1
+      - expr: ALERTS{alertname="TidemarkQueueDeadLetters"}
+        eval_time: 15m
+      - expr: count by (group) (ALERTS{alertname="TidemarkQueueDeadLetters", alertstate="firing"})
+        eval_time: 28m
+        exp_samples:
+          - labels: '{group="failing"}'
+            value: 1
+
+  # One consumer hangs before its first commit, and another one commits after a minute.
+  - interval: 1m
+    input_series:
+      - series: 'tidemark_consumergroup_uncommitted_lag{job="tidemark", instance="a", consumergroup="stuck", topic="t"}'
+        values: 1000x5
+      - series: 'tidemark_consumergroup_uncommitted_lag{job="tidemark", instance="a", consumergroup="new", topic="t"}'
+        values: 1000 0x4
+    promql_expr_test:
+      - expr: count by (consumergroup) (ALERTS{alertname="TidemarkGroupNeverCommitted", alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - labels: '{consumergroup="stuck"}'
+            value: 1
+
   # A remote segment is missing until its object is restored.
   - interval: 1m
     input_series:

@@ -19,11 +19,12 @@
     <div><dt>${group.type().toString()} group</dt><dd>@template.groups.state(group.state())</dd></div>
     @template.ui.stat("Members", Formats.number(group.members().size()))
     @template.ui.stat("Lag", view.lag().text())
-    @template.ui.stat("Behind", view.lag().behindMs().map(Formats::duration).orElse("unknown"))
+    @template.ui.stat("Behind", view.lag().behindMs().map(ms -> view.lag().qualifier() + Formats.duration(ms)).orElse("unknown"))
     @template.ui.stat("Trend", view.trend().text())
     @if(group.isShareGroup())@template.ui.stat("In flight", Formats.number(view.inFlight().acquired()))@endif
   </dl>
   @for(String each : view.missing())<p class="note warn">${each}</p>@endfor
+  @if(view.lag().uncommittedLag() > 0)<p class="note info">Where the group has committed no offset, its lag counts from the start of the log.</p>@endif
   @if(view.inFlight().problem() != null)<p class="note warn">${view.inFlight().problem()}</p>@endif
   <div class="card table">
     <table>
@@ -34,10 +35,10 @@
           <tr>
             <td class="name"><a href="${Href.topic(id.topic()).url()}">${id.topic()}</a></td>
             <td class="number">${id.partition()}</td>
-            <td class="number"><a href="${Href.to("records").with("topic", id.topic()).with("partition", id.partition()).with("from", each.offset()).url()}">${Formats.number(each.offset())}</a></td>
+            <td class="number"><a href="${Href.to("records").with("topic", id.topic()).with("partition", id.partition()).with("from", each.offset()).url()}">${each.isStored() ? Formats.number(each.offset()) : "none"}</a></td>
             <td class="number">${each.end().map(Formats::number).orElse("unknown")}</td>
-            <td class="number">${each.lag().map(Formats::number).orElse("unknown")}</td>
-            <td class="number">${each.behindMs().map(Formats::duration).orElse("unknown")}</td>
+            <td class="number">${each.qualifier()}${each.lag().map(Formats::number).orElse("unknown")}</td>
+            <td class="number">${each.behindMs().map(ms -> each.qualifier() + Formats.duration(ms)).orElse("unknown")}</td>
             <td class="wrap">
               ${Formats.name(group.readersOf(id))}
               @if(inFlight != null && inFlight.getAcquired() + inFlight.getBackingOff() > 0)

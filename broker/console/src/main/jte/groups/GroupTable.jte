@@ -29,7 +29,7 @@
             <td>${group.type().map(Object::toString).orElse("")}</td>
             <td>@template.groups.state(group.groupState().orElse(GroupState.UNKNOWN))</td>
             <td class="number">${lag.text()}</td>
-            <td class="number">${lag.behindMs().map(Formats::duration).orElse("unknown")}</td>
+            <td class="number">${lag.behindMs().map(ms -> lag.qualifier() + Formats.duration(ms)).orElse("unknown")}</td>
           </tr>
         @endfor
       </tbody>

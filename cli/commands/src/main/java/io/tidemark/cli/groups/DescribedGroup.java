@@ -1,6 +1,5 @@
 package io.tidemark.cli.groups;
 
-import io.tidemark.cli.groups.TimeLag.NextRecord;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.AvailableOffsets;
 import io.tidemark.common.admin.cluster.ClusterClient;
@@ -8,6 +7,8 @@ import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.groups.GroupOffsets;
 import io.tidemark.common.admin.groups.KnownGroup;
+import io.tidemark.common.admin.groups.ReadPosition;
+import io.tidemark.common.admin.groups.TotalLag;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines.Inline;
 import io.tidemark.common.admin.text.JsonLines.OmitNull;
@@ -16,7 +17,6 @@ import io.tidemark.common.admin.text.Table;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
@@ -30,10 +30,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A group with its members, offsets and lag.
  *
+ * @param starts the log start offsets of the partitions without a committed offset
  * @param unavailable a sentence about the partitions whose lag is unknown; null if there are none
  */
 public record DescribedGroup(ConsumerGroupDescription group,
-        List<PartitionLag> partitions, @Nullable String unavailable) implements GroupView {
+        List<PartitionLag> partitions, Map<TopicPartition, Long> starts, @Nullable String unavailable)
+        implements GroupView {
     /** Adds the offsets to a description. */
     public static DescribedGroup complete(ClusterClient clusterClient, ConsumerGroupDescription group)
             throws CommandException {
@@ -45,35 +47,35 @@ public record DescribedGroup(ConsumerGroupDescription group,
         TreeSet<TopicPartition> partitions = new TreeSet<>(TopicPartitions.BY_NAME);
         partitions.addAll(committed.keySet());
         partitions.addAll(assignees.keySet());
-        AvailableOffsets ends = new LogOffsets(clusterClient).available(partitions, OffsetSpec.latest());
+        LogOffsets log = new LogOffsets(clusterClient);
+        AvailableOffsets ends = log.available(partitions, OffsetSpec.latest());
+        AvailableOffsets starts = log.available(
+                ends.offsets().keySet().stream().filter(each -> committed.get(each) == null).toList(),
+                OffsetSpec.earliest());
         return new DescribedGroup(group, partitions.stream().map(each -> new PartitionLag(each,
                 offset(committed.get(each)), ends.offsets().get(each), assignees.get(each)))
-                .toList(), ends.problem());
+                .toList(), starts.offsets(), ends.problem());
     }
 
     static @Nullable Long offset(@Nullable OffsetAndMetadata committed) {
         return committed == null ? null : (Long) committed.offset();
     }
 
-    /** The lag of all partitions with a committed offset. */
-    long totalLag() {
-        return partitions.stream().map(PartitionLag::lag).filter(Objects::nonNull).mapToLong(Long::longValue)
-                .sum();
+    @Override
+    public List<ReadPosition> positions() {
+        return partitions.stream().map(this::position).toList();
     }
 
-    @Override
-    public List<NextRecord> nextRecords() {
-        return partitions.stream().filter(each -> each.lag() != null)
-                .map(each -> new NextRecord(each.partition(), Objects.requireNonNull(each.committed()),
-                        Objects.requireNonNull(each.lag())))
-                .toList();
+    private ReadPosition position(PartitionLag partition) {
+        return ReadPosition.of(partition.partition(), partition.committed(),
+                starts.get(partition.partition()), partition.end(), partition.lag());
     }
 
     @Override
     public void print(PrintWriter out, Map<TopicPartition, Long> agesMs) {
         out.println("%s: %s, %s, lag %s%s".formatted(ConsoleText.sanitize(group.groupId()),
                 group.groupState(), ConsoleText.count(group.members().size(), "member"),
-                GroupView.lag(totalLag(), unavailable),
+                lagText(),
                 group.groupEpoch().map(epoch -> ", epoch " + epoch).orElse("")));
         printPartitions(out, agesMs);
     }
@@ -85,8 +87,8 @@ public record DescribedGroup(ConsumerGroupDescription group,
             MemberDescription member = each.member();
             table.row(each.partition().topic(), each.partition().partition(),
                     each.committed() == null ? "none" : each.committed(),
-                    each.end() == null ? "unknown" : each.end(), each.lag(),
-                    TimeLag.textIfKnown(agesMs.get(each.partition())),
+                    each.end() == null ? "unknown" : each.end(), GroupView.lagCell(position(each)),
+                    GroupView.ageCell(position(each), agesMs),
                     member == null ? null : member.consumerId(),
                     member == null ? null : GroupView.address(member.host()));
         }
@@ -120,15 +122,16 @@ public record DescribedGroup(ConsumerGroupDescription group,
                 @Nullable Long lag, @Nullable Long behindMs, Optional<String> member) {}
         record Summary(String group, String state, String type, String assignor,
                 @OmitNull Optional<Integer> epoch, @OmitNull Optional<Integer> assignmentEpoch, long lag,
-                List<Partition> partitions) {}
+                boolean lagComplete, long uncommittedLag, List<Partition> partitions) {}
         List<Partition> lags = partitions.stream()
                 .map(each -> new Partition(PartitionJson.of(each.partition()), each.committed(), each.end(),
-                        each.lag(), agesMs.get(each.partition()),
+                        position(each).lag().orElse(null), agesMs.get(each.partition()),
                         Optional.ofNullable(each.member()).map(MemberDescription::consumerId)))
                 .toList();
+        TotalLag total = totalLag();
         return new Summary(group.groupId(), group.groupState().toString(), group.type().toString(),
-                group.partitionAssignor(), group.groupEpoch(), group.targetAssignmentEpoch(), totalLag(),
-                lags);
+                group.partitionAssignor(), group.groupEpoch(), group.targetAssignmentEpoch(), total.lag(),
+                total.lagComplete(), total.uncommittedLag(), lags);
     }
 
     /**

@@ -1,13 +1,14 @@
 package io.tidemark.cli.groups;
 
-import io.tidemark.cli.groups.TimeLag.NextRecord;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.AvailableOffsets;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.groups.ReadPosition;
 import io.tidemark.common.admin.groups.RecordsInFlight;
 import io.tidemark.common.admin.groups.ShareGroupOffsets;
+import io.tidemark.common.admin.groups.TotalLag;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines.Inline;
 import io.tidemark.common.admin.text.PartitionJson;
@@ -17,7 +18,6 @@ import java.io.PrintWriter;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
@@ -28,9 +28,14 @@ import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** A share group with its members, its lag, and its records in flight where the nodes report them. */
+/**
+ * A share group with its members, its lag, and its records in flight where the nodes report them.
+ *
+ * @param logStarts the log start offsets of the partitions in which the group has not begun
+ */
 record DescribedShareGroup(ShareGroupDescription group, List<SharedPartition> partitions,
-        RecordsInFlight inFlight, @Nullable String unavailable) implements GroupView {
+        Map<TopicPartition, Long> logStarts, RecordsInFlight inFlight, @Nullable String unavailable)
+        implements GroupView {
     /**
      * The group's progress in a partition.
      *
@@ -66,13 +71,17 @@ record DescribedShareGroup(ShareGroupDescription group, List<SharedPartition> pa
         RecordsInFlight inFlight = RecordsInFlight.read(clusterClient, group.groupId());
         Set<TopicPartition> partitions = new HashSet<>(offsets.keySet());
         group.members().forEach(each -> partitions.addAll(each.assignment().topicPartitions()));
-        AvailableOffsets ends = new LogOffsets(clusterClient).available(partitions, OffsetSpec.latest());
+        LogOffsets log = new LogOffsets(clusterClient);
+        AvailableOffsets ends = log.available(partitions, OffsetSpec.latest());
+        AvailableOffsets starts = log.available(ends.offsets().keySet().stream()
+                .filter(each -> Optional.empty().equals(offsets.get(each))).toList(),
+                OffsetSpec.earliest());
         return new DescribedShareGroup(group, partitions.stream()
                 .sorted(TopicPartitions.BY_NAME)
                 .map(each -> SharedPartition.of(each,
                         offsets.getOrDefault(each, Optional.empty()).orElse(null),
                         ends.offsets().get(each), inFlight.partitions().get(each)))
-                .toList(), inFlight, ends.problem());
+                .toList(), starts.offsets(), inFlight, ends.problem());
     }
 
     @Override
@@ -80,25 +89,21 @@ record DescribedShareGroup(ShareGroupDescription group, List<SharedPartition> pa
         return inFlight.problem();
     }
 
-    private long totalLag() {
-        return partitions.stream().map(SharedPartition::lag).filter(Objects::nonNull)
-                .mapToLong(Long::longValue).sum();
+    @Override
+    public List<ReadPosition> positions() {
+        return partitions.stream().map(this::position).toList();
     }
 
-    @Override
-    public List<NextRecord> nextRecords() {
-        return partitions.stream()
-                .filter(each -> each.start() != null && each.end() != null && each.lag() != null)
-                .map(each -> new NextRecord(each.partition(), Objects.requireNonNull(each.start()),
-                        Objects.requireNonNull(each.lag())))
-                .toList();
+    private ReadPosition position(SharedPartition partition) {
+        return ReadPosition.of(partition.partition(), partition.start(), logStarts.get(partition.partition()),
+                partition.end(), partition.lag());
     }
 
     @Override
     public void print(PrintWriter out, Map<TopicPartition, Long> agesMs) {
         out.println("%s: %s, %s, lag %s%s, epoch %d".formatted(ConsoleText.sanitize(group.groupId()),
                 group.groupState(), ConsoleText.count(group.members().size(), "member"),
-                GroupView.lag(totalLag(), unavailable),
+                lagText(),
                 inFlight.partitions().isEmpty() ? "" : ", %,d in flight".formatted(inFlight.acquired()),
                 group.groupEpoch()));
         Table table = new Table("TOPIC", "PARTITION", "START", "END", "LAG", "BEHIND", "IN FLIGHT", "FOR",
@@ -107,8 +112,8 @@ record DescribedShareGroup(ShareGroupDescription group, List<SharedPartition> pa
             SharePartitionStatus status = each.inFlight();
             table.row(each.partition().topic(), each.partition().partition(),
                     each.start() == null ? "none" : each.start(),
-                    each.end() == null ? "unknown" : each.end(), each.lag(),
-                    TimeLag.textIfKnown(agesMs.get(each.partition())),
+                    each.end() == null ? "unknown" : each.end(), GroupView.lagCell(position(each)),
+                    GroupView.ageCell(position(each), agesMs),
                     status == null ? null : status.getAcquired(),
                     status == null || !status.hasOldestAcquisitionMs() ? null
                             : TimeLag.text(status.getOldestAcquisitionMs()),
@@ -144,18 +149,21 @@ record DescribedShareGroup(ShareGroupDescription group, List<SharedPartition> pa
                 @Nullable Long lag, @Nullable Long behindMs, @Inline @Nullable Record inFlight) {}
         record Member(String member, String client, String host, int epoch, List<PartitionJson> partitions) {}
         record Group(String group, String state, String type, int epoch, int assignmentEpoch, long lag,
-                List<Partition> partitions, List<Member> members) {}
+                boolean lagComplete, long uncommittedLag, List<Partition> partitions, List<Member> members) {}
         List<Partition> lags = partitions
                 .stream().map(each -> new Partition(PartitionJson.of(each.partition()), each.start(),
-                        each.end(), each.lag(), agesMs.get(each.partition()), inFlightJson(each.inFlight())))
+                        each.end(), position(each).lag().orElse(null), agesMs.get(each.partition()),
+                        inFlightJson(each.inFlight())))
                 .toList();
         List<Member> members = group.members().stream()
                 .map(each -> new Member(each.consumerId(), each.clientId(), GroupView.address(each.host()),
                         each.memberEpoch(),
                         each.assignment().topicPartitions().stream().map(PartitionJson::of).toList()))
                 .toList();
+        TotalLag total = totalLag();
         return new Group(group.groupId(), group.groupState().toString(), "Share", group.groupEpoch(),
-                group.targetAssignmentEpoch(), totalLag(), lags, members);
+                group.targetAssignmentEpoch(), total.lag(), total.lagComplete(), total.uncommittedLag(), lags,
+                members);
     }
 
     private static @Nullable Record inFlightJson(@Nullable SharePartitionStatus status) {

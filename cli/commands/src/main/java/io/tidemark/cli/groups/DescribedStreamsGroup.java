@@ -1,8 +1,8 @@
 package io.tidemark.cli.groups;
 
-import io.tidemark.cli.groups.TimeLag.NextRecord;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.groups.ReadPosition;
 import io.tidemark.common.admin.groups.StreamsTopics;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines.Inline;
@@ -40,8 +40,8 @@ record DescribedStreamsGroup(StreamsGroupDescription group, StreamsTopics topics
     }
 
     @Override
-    public List<NextRecord> nextRecords() {
-        return consumers.nextRecords();
+    public List<ReadPosition> positions() {
+        return consumers.positions();
     }
 
     @Override
@@ -54,7 +54,7 @@ record DescribedStreamsGroup(StreamsGroupDescription group, StreamsTopics topics
         out.println("%s: %s, %s, lag %s, epoch %d, topology epoch %d".formatted(
                 ConsoleText.sanitize(group.groupId()), group.groupState(),
                 ConsoleText.count(group.members().size(), "member"),
-                GroupView.lag(consumers.totalLag(), unavailable()), group.groupEpoch(),
+                lagText(), group.groupEpoch(),
                 group.topologyEpoch()));
         if (!topics.missing().isEmpty())
             out.println("Missing topics: " + ConsoleText.sanitize(String.join(", ", topics.missing())));

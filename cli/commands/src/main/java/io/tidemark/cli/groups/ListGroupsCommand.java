@@ -71,7 +71,8 @@ final class ListGroupsCommand extends ConnectingCommand {
         for (GroupListing group : groups) {
             TotalLag lag = progress.get(group.groupId());
             table.row(group.groupId(), state(group), type(group), lag == null ? null : lag.text(),
-                    lag == null ? null : lag.behindMs().map(TimeLag::text).orElse(null));
+                    lag == null ? null : lag.behindMs().map(ms -> lag.qualifier() + TimeLag.text(ms))
+                            .orElse(null));
         }
         table.print(out, "");
         out.println(groups.isEmpty() ? "No groups" : ConsoleText.count(groups.size(), "group"));

@@ -16,7 +16,6 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads how old the next record of a group is in each partition where it lags. Leaves out
@@ -82,11 +81,6 @@ final class TimeLag {
                 consumer.pause(Set.of(each));
             }
         }
-    }
-
-    /** Formats an age; null if there is none. */
-    static @Nullable String textIfKnown(@Nullable Long ageMs) {
-        return ageMs == null ? null : text(ageMs);
     }
 
     /** Formats an age in its two largest units, such as "2h 5m". */

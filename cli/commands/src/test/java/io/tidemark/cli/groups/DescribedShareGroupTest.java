@@ -34,6 +34,7 @@ class DescribedShareGroupTest {
                         GroupState.STABLE, Node.noNode(), 7, 7),
                 List.of(SharedPartition.of(PARTITION, STORED, 12L, status),
                         SharedPartition.of(new TopicPartition("orders", 1), null, 3L, null)),
+                Map.of(new TopicPartition("orders", 1), 1L),
                 new RecordsInFlight(status == null ? Map.of() : Map.of(PARTITION, status), null), null);
     }
 
@@ -48,10 +49,10 @@ class DescribedShareGroupTest {
     @Test
     void withoutTheNodesReportOnlyTheProtocolsColumnsAreThere() {
         assertThat(print(group(null))).isEqualToNormalizingNewlines("""
-                pack: Stable, 1 member, lag 6, epoch 7
-                  TOPIC   PARTITION  START  END  LAG  BEHIND
-                  orders          0      4   12    6  1m 1s
-                  orders          1   none    3
+                pack: Stable, 1 member, lag up to 8, epoch 7
+                  TOPIC   PARTITION  START  END      LAG  BEHIND
+                  orders          0      4   12        6  1m 1s
+                  orders          1   none    3  up to 2
                   MEMBER  CLIENT       HOST      EPOCH  PARTITIONS
                   m1      worker?[31m  10.0.0.1      7  orders:0
                 """);
@@ -64,10 +65,10 @@ class DescribedShareGroupTest {
                 .setOldestAcquisitionMs(12_500)
                 .addAllDeliveries(List.of(0L, 3L, 0L, 2L, 0L)).build();
         assertThat(print(group(status))).isEqualToNormalizingNewlines("""
-                pack: Stable, 1 member, lag 6, 3 in flight, epoch 7
-                  TOPIC   PARTITION  START  END  LAG  BEHIND  IN FLIGHT  FOR  DELIVERIES  BACKING OFF
-                  orders          0      5   12    6  1m 1s           3  12s  2-4                   1
-                  orders          1   none    3
+                pack: Stable, 1 member, lag up to 8, 3 in flight, epoch 7
+                  TOPIC   PARTITION  START  END      LAG  BEHIND  IN FLIGHT  FOR  DELIVERIES  BACKING OFF
+                  orders          0      5   12        6  1m 1s           3  12s  2-4                   1
+                  orders          1   none    3  up to 2
                   MEMBER  CLIENT       HOST      EPOCH  PARTITIONS
                   m1      worker?[31m  10.0.0.1      7  orders:0
                 """);
@@ -77,6 +78,6 @@ class DescribedShareGroupTest {
                 "\"start\":5,\"end\":12,\"lag\":6,\"behindMs\":null,\"acquired\":3,\"oldestAcquisitionMs\":12500,"
                         + "\"available\":2,\"backingOff\":1,\"acknowledged\":0,\"archiving\":0,\"archived\":0,"
                         + "\"deliveries\":[0,3,0,2,0]",
-                "\"partition\":1,\"start\":null,\"end\":3,\"lag\":null,\"behindMs\":null}");
+                "\"partition\":1,\"start\":null,\"end\":3,\"lag\":2,\"behindMs\":null}");
     }
 }

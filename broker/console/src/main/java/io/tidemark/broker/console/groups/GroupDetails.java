@@ -27,8 +27,8 @@ public record GroupDetails(String name, GroupRoster membership, TotalLag lag, La
         String name = visit.require("name");
         ClusterClient cluster = visit.cluster();
         GroupRoster membership = GroupRoster.read(cluster, name);
-        List<ReadPosition> positions = new ArrayList<>(
-                new ProgressReader(cluster, visit.clock()).positions(name, membership.isShareGroup()));
+        List<ReadPosition> positions = new ArrayList<>(new ProgressReader(cluster, visit.clock())
+                .positions(name, membership.isShareGroup(), membership.heldPartitions()));
         // Rows that fit on one page stay in their places.
         if (positions.size() > Paged.ROWS)
             positions.sort(Comparator.comparingLong(each -> -each.lag().orElse(Long.MAX_VALUE)));

@@ -38,6 +38,10 @@ public record GroupRoster(GroupType type, GroupState state, List<MemberRow> memb
         return type == GroupType.SHARE;
     }
 
+    Set<TopicPartition> heldPartitions() {
+        return members.stream().flatMap(each -> each.partitions().stream()).collect(Collectors.toSet());
+    }
+
     /** Returns the client ids of the members that read a partition. */
     public String readersOf(TopicPartition partition) {
         return members.stream().filter(each -> each.partitions().contains(partition)).limit(Paged.ROWS)

@@ -59,7 +59,7 @@ public final class GroupService implements BrokerService {
         leaders = context.peers().get();
         lag = new GroupLag(groups, context.images(), context.replicas(), context.readings(),
                 new RemotePartitions(context.metadataShard(), leaders, context.images(), context.clock()),
-                context.clock());
+                shareStates, context.clock());
         status = new GroupsStatus(groups, context);
     }
 

@@ -2,6 +2,7 @@ package io.tidemark.broker.group.consumer;
 
 import com.google.protobuf.ByteString;
 import io.tidemark.broker.group.state.PartitionSet;
+import io.tidemark.broker.group.state.StoredGroup;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metadata.image.TopicsImage;
 import io.tidemark.common.wire.BodyCodec;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerProtocolAssignment;
 import org.apache.kafka.common.message.ConsumerProtocolSubscription;
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The subscriptions and assignments that consumers with the classic protocol exchange through the broker. There, topics
  * have names; those that do not exist are left out.
  */
-final class EmbeddedProtocol {
+public final class EmbeddedProtocol {
     /** The protocol type of consumers. */
     static final String TYPE = "consumer";
 
@@ -63,6 +66,14 @@ final class EmbeddedProtocol {
         } catch (RuntimeException damaged) {
             return null;
         }
+    }
+
+    /** Returns the partitions of each member of a classic group; none unless the members are consumers. */
+    public static Stream<PartitionSet> partitions(StoredGroup group, TopicsImage topics) {
+        return group.protocolType().equals(TYPE)
+                ? group.members().stream().map(each -> partitions(each.assignment(), topics))
+                        .filter(Objects::nonNull).map(Assigned::partitions)
+                : Stream.empty();
     }
 
     /** Reads an assignment; null if it is not one of a consumer. */

@@ -30,8 +30,11 @@ final class CommittedOffsets {
     /** An offset of a group. */
     record Position(PartitionOffsets partition, long offset) {}
 
-    /** @param positions sorted by partition */
-    record Group(String id, int members, List<Position> positions) {}
+    /**
+     * @param positions sorted by partition
+     * @param uncommitted the partitions that members hold without a committed offset
+     */
+    record Group(String id, int members, List<Position> positions, List<PartitionOffsets> uncommitted) {}
 
     private static final class Topic {
         private final Uuid id;
@@ -75,7 +78,24 @@ final class CommittedOffsets {
     CommittedOffsets(List<GroupsState> states, ClusterImage cluster) {
         this.cluster = cluster;
         this.states = states;
-        forEachGroup(group -> group.positions().forEach(this::note));
+        forEachGroup(group -> {
+            group.positions().forEach(this::note);
+            group.uncommitted().forEach(PartitionOffsets::requireEnds);
+        });
+    }
+
+    /** Returns a partition and adds it to {@link #partitions}; null if it does not exist. */
+    @Nullable
+    PartitionOffsets include(TopicPartition partition) {
+        Topic topic = topics.computeIfAbsent(partition.topic(), this::topic);
+        return partition.partition() >= 0 && topic.has(partition.partition(), Uuid.ZERO_UUID)
+                ? topic.partition(partition.partition()) : null;
+    }
+
+    private List<PartitionOffsets> uncommitted(String groupId, GroupsState state) {
+        Map<TopicPartition, CommittedOffset> offsets = state.offsets(groupId);
+        return MemberPartitions.of(groupId, state, cluster.topics()).filter(each -> !offsets.containsKey(each))
+                .distinct().map(this::include).filter(Objects::nonNull).toList();
     }
 
     /** The lag in seconds is needed only for offsets that have a series; a partition needs one to ask its leader. */
@@ -114,15 +134,16 @@ final class CommittedOffsets {
             for (String groupId : state.groupIds()) {
                 if (RedriveProgress.isGroup(groupId, state, cluster))
                     continue;
-                Map<TopicPartition, CommittedOffset> offsets = read < MAX_OFFSETS ? state.offsets(groupId)
-                        : Map.of();
-                read += offsets.size();
-                visitor.accept(new Group(groupId, state.memberCount(groupId), positions(offsets)));
+                boolean hasRoom = read < MAX_OFFSETS;
+                Map<TopicPartition, CommittedOffset> offsets = hasRoom ? state.offsets(groupId) : Map.of();
+                List<PartitionOffsets> uncommitted = hasRoom ? uncommitted(groupId, state) : List.of();
+                read += offsets.size() + uncommitted.size();
+                visitor.accept(new Group(groupId, state.memberCount(groupId), positions(offsets), uncommitted));
             }
         }
     }
 
-    /** Returns the partitions in which groups have committed. */
+    /** Returns the partitions that groups hold or have committed in, and those that were included. */
     Collection<PartitionOffsets> partitions() {
         return topics.values().stream().flatMap(each -> Arrays.stream(each.partitions))
                 .filter(Objects::nonNull).toList();

@@ -1,5 +1,6 @@
 package io.tidemark.broker.group.lag;
 
+import io.tidemark.broker.coordinator.config.GroupConfigValues;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.group.lag.ShardRecordSearch.Search;
 import io.tidemark.broker.group.state.GroupsState;
@@ -7,6 +8,8 @@ import io.tidemark.broker.metrics.ReplicaReadings;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.broker.share.ShareKeys;
+import io.tidemark.broker.share.ShareStateStore;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
@@ -41,6 +44,8 @@ public final class GroupLag implements MetricSource {
     private final ReplicaReadings readings;
     private final ReplicaHost replicas;
     private final RemotePartitions others;
+    private final QueueStarts queueStarts;
+    private final GroupConfigValues configs;
     private final Clock clock;
 
     /** The partitions of the last page in which groups had committed, with what was found in this broker's replicas. */
@@ -48,23 +53,32 @@ public final class GroupLag implements MetricSource {
 
     /** @param others tells the ends of partitions without a replica in sync on this broker */
     public GroupLag(GroupCoordinators coordinators, MetadataCache images, ReplicaHost replicas,
-            ReplicaReadings readings, RemotePartitions others, Clock clock) {
+            ReplicaReadings readings, RemotePartitions others, ShareStateStore shareStates, Clock clock) {
         this.coordinators = coordinators;
         this.images = images;
         this.readings = readings;
         this.replicas = replicas;
         this.others = others;
         this.clock = clock;
+        queueStarts = new QueueStarts(shareStates::summarize);
+        configs = new GroupConfigValues(images);
     }
 
     @Override
     public void addTo(MetricPage page) throws InterruptedException {
         ClusterImage image = images.get();
-        CommittedOffsets committed = new CommittedOffsets(states(), image);
+        List<GroupsState> states = states();
+        CommittedOffsets committed = new CommittedOffsets(states, image);
+        QueueSeries queues = new QueueSeries(queueStarts.read(QueueSeries.partitions(states)), image.topics(),
+                committed, id -> configs.get(id, ShareKeys.SHARE_AUTO_OFFSET_RESET).equals("latest"));
+        DeadLetterSeries letters = new DeadLetterSeries(states, image, committed,
+                id -> configs.get(id, ShareKeys.ERRORS_DEADLETTERQUEUE_TOPIC_NAME));
         ReplicaEnds local = new ReplicaEnds(images.brokerId(), image.topics(), readings.take());
         setEnds(committed.partitions(), local, image);
         GroupSeries series = new GroupSeries(page, clock.wallMs());
         committed.forEachGroup(series::add);
+        queues.addTo(page, clock.wallMs());
+        letters.addTo(page);
         addPartitions(page, image, local);
         // Without contact to the controllers this broker may be fenced, and another one may report them.
         if (!images.isSessionExpired())

@@ -4,7 +4,9 @@ import io.tidemark.broker.group.lag.CommittedOffsets.Group;
 import io.tidemark.broker.group.lag.CommittedOffsets.Position;
 import io.tidemark.common.metrics.MetricFamily;
 import io.tidemark.common.metrics.MetricPage;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The series of groups, under the exporter's names, and their lag in seconds. */
@@ -18,6 +20,7 @@ final class GroupSeries {
     private final MetricFamily lag;
     private final MetricFamily lagSum;
     private final MetricFamily seconds;
+    private final MetricFamily uncommitted;
 
     GroupSeries(MetricPage page, long nowMs) {
         this.nowMs = nowMs;
@@ -35,6 +38,9 @@ final class GroupSeries {
         seconds = page.gauge("tidemark_consumergroup_lag_seconds",
                 "Age of the first record below the last stable offset that the group has not read; 0 if there is none.",
                 LABELS);
+        uncommitted = page.gauge("tidemark_consumergroup_uncommitted_lag",
+                "Number of offsets in the partitions that members hold without a committed offset.",
+                "consumergroup", "topic");
     }
 
     /** Adds a group; it has no lag in partitions whose ends are not known. */
@@ -48,6 +54,19 @@ final class GroupSeries {
                 first = next;
             }
         }
+        addUncommitted(group);
+    }
+
+    /** A member may have begun at the end of the log, so these offsets are kept apart from the certain lag. */
+    private void addUncommitted(Group group) {
+        Map<String, Long> byTopic = new LinkedHashMap<>();
+        group.positions().forEach(each -> byTopic.putIfAbsent(topic(each), 0L));
+        for (PartitionOffsets each : group.uncommitted()) {
+            PartitionEnds ends = each.ends();
+            if (ends != null)
+                byTopic.merge(each.partition().topic(), ends.retained(0), Long::sum);
+        }
+        byTopic.forEach((topic, offsets) -> uncommitted.add(offsets, group.id(), topic));
     }
 
     private static String topic(Position position) {

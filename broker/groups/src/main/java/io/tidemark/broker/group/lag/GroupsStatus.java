@@ -111,6 +111,8 @@ public record GroupsStatus(GroupCoordinators groups, BrokerContext broker) {
                 .filter(id -> {
                     StoredShareGroup share = state.shareGroup(id);
                     return share == null ? state.offsets(id).ofTopics(topic::equals).iterator().hasNext()
+                            || MemberPartitions.of(id, state, image.topics())
+                                    .anyMatch(each -> each.topic().equals(topic))
                             : known != null && share.states().names().containsKey(known.id());
                 });
     }

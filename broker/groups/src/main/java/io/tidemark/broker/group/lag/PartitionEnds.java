@@ -77,6 +77,11 @@ record PartitionEnds(TopicIdPartition partition, long logStartOffset, long highW
         return isKnown ? OptionalLong.empty() : OptionalLong.of(known.getValue().to());
     }
 
+    /** Returns how many offsets from this one on the log still has. */
+    long retained(long offset) {
+        return records(next(offset));
+    }
+
     /** Returns how many offsets a group is behind the high watermark. */
     long records(long committed) {
         return Math.max(0, highWatermark - committed);

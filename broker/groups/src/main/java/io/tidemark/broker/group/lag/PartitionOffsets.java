@@ -36,6 +36,12 @@ final class PartitionOffsets {
         return offsets;
     }
 
+    /** Makes sure that there is an offset, since the leader can only be asked for the ends with one. */
+    void requireEnds() {
+        if (offsets.isEmpty())
+            offsets.add(0L);
+    }
+
     /** Returns the ends; null while they are not known. */
     @Nullable
     PartitionEnds ends() {

@@ -88,7 +88,8 @@ class GroupSeriesTest {
                 "kafka_consumergroup_lag{consumergroup=\"billing\",topic=\"orders\",partition=\"1\"} 0",
                 "kafka_consumergroup_lag_sum{consumergroup=\"billing\",topic=\"orders\"} 30",
                 "kafka_consumergroup_members{consumergroup=\"billing\"} 0",
-                "tidemark_consumergroup_lag_seconds{consumergroup=\"billing\",topic=\"orders\",partition=\"1\"} 0");
+                "tidemark_consumergroup_lag_seconds{consumergroup=\"billing\",topic=\"orders\",partition=\"1\"} 0",
+                "tidemark_consumergroup_uncommitted_lag{consumergroup=\"billing\",topic=\"orders\"} 0");
     }
 
     @Test

@@ -12,10 +12,12 @@ import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.UnreadRange;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -52,26 +54,46 @@ public record ProgressReader(ClusterClient cluster, Clock clock, Predicate<Strin
         Map<String, TotalLag> totals = new HashMap<>();
         for (List<GroupListing> part : groups.stream().gather(Gatherers.windowFixed(GROUPS_AT_ONCE))
                 .toList()) {
-            Map<String, List<ReadPosition>> stored = new HashMap<>();
-            request(part.stream()
+            Map<String, KafkaFuture<List<ReadPosition>>> offsets = request(part.stream()
                     .collect(Collectors.toMap(GroupListing::groupId,
-                            each -> each.type().equals(Optional.of(GroupType.SHARE)), (one, _) -> one)))
-                    .forEach((group, offsets) -> stored.put(group, offsets.toCompletionStage()
-                            .exceptionally(_ -> List.of()).toCompletableFuture().join()));
+                            each -> each.type().equals(Optional.of(GroupType.SHARE)), (one, _) -> one)));
+            Map<String, Set<TopicPartition>> held = HeldPartitions.read(cluster, part, TIMEOUT_MS);
+            Map<String, List<ReadPosition>> known = new HashMap<>();
+            offsets.forEach((group, stored) -> known.put(group, stored.toCompletionStage()
+                    .thenApply(found -> withHeld(found, held.getOrDefault(group, Set.of())))
+                    .exceptionally(_ -> List.of()).toCompletableFuture().join()));
             UnaryOperator<ReadPosition> complete = completion(
-                    stored.values().stream().flatMap(List::stream).toList());
-            stored.forEach((group, positions) -> totals.put(group,
-                    TotalLag.of(positions.stream().map(complete).toList())));
+                    known.values().stream().flatMap(List::stream).toList());
+            known.forEach((group, positions) -> {
+                TotalLag lag = TotalLag.of(positions.stream().map(complete).toList());
+                totals.put(group, held.containsKey(group) ? lag : lag.incomplete());
+            });
         }
         return totals;
     }
 
-    /** Returns the positions of one group, in the order of their partitions. */
-    public List<ReadPosition> positions(String group, boolean isShareGroup) throws CommandException {
-        List<ReadPosition> stored = cluster
-                .await(Objects.requireNonNull(request(Map.of(group, isShareGroup)).get(group)));
-        return stored.stream().map(completion(stored))
+    /**
+     * Returns the positions of one group, in the order of their partitions.
+     *
+     * @param held the partitions that its members hold
+     */
+    public List<ReadPosition> positions(String group, boolean isShareGroup, Set<TopicPartition> held)
+            throws CommandException {
+        List<ReadPosition> known = withHeld(
+                cluster.await(Objects.requireNonNull(request(Map.of(group, isShareGroup)).get(group))), held);
+        return known.stream().map(completion(known))
                 .sorted(Comparator.comparing(ReadPosition::partition, TopicPartitions.BY_NAME)).toList();
+    }
+
+    private List<ReadPosition> withHeld(List<ReadPosition> stored, Set<TopicPartition> held) {
+        Set<TopicPartition> others = new HashSet<>(held);
+        stored.forEach(each -> others.remove(each.partition()));
+        return Stream.concat(stored.stream(), others.stream().filter(each -> isWantedTopic.test(each.topic()))
+                .map(ProgressReader::unstored)).toList();
+    }
+
+    private static ReadPosition unstored(TopicPartition partition) {
+        return ReadPosition.of(partition, null, null, null, null);
     }
 
     private Map<String, KafkaFuture<List<ReadPosition>>> request(Map<String, Boolean> isShareGroup) {
@@ -99,9 +121,10 @@ public record ProgressReader(ClusterClient cluster, Clock clock, Predicate<Strin
     private <T> List<ReadPosition> stored(Map<TopicPartition, T> found, ToLongFunction<T> offset,
             Function<T, Optional<Long>> lag) {
         return found.entrySet().stream()
-                .filter(each -> each.getValue() != null && isWantedTopic.test(each.getKey().topic()))
-                .map(each -> new ReadPosition(each.getKey(), offset.applyAsLong(each.getValue()),
-                        Optional.empty(), lag.apply(each.getValue()), Optional.empty()))
+                .filter(each -> isWantedTopic.test(each.getKey().topic()))
+                .map(each -> each.getValue() == null ? unstored(each.getKey())
+                        : ReadPosition.of(each.getKey(), offset.applyAsLong(each.getValue()), null, null,
+                                lag.apply(each.getValue()).orElse(null)))
                 .toList();
     }
 
@@ -129,13 +152,14 @@ public record ProgressReader(ClusterClient cluster, Clock clock, Predicate<Strin
 
     /** Offsets that were deleted before the group read them count as lag, but have no age. */
     private ReadPosition complete(ReadPosition stored, UnreadRange unread) {
-        long lag = unread.getWithoutRecords() && unread.getFrom() == stored.offset() ? 0
-                : stored.lag().orElse(Math.max(0, unread.getTo() - stored.offset()));
+        long offset = stored.isStored() ? stored.offset() : unread.getFrom();
+        long lag = unread.getWithoutRecords() && unread.getFrom() == offset ? 0
+                : stored.lag().orElse(Math.max(0, unread.getTo() - offset));
         boolean isNothingLeft = lag == 0 || unread.getWithoutRecords() || unread.getFrom() >= unread.getTo();
         Optional<Long> behindMs = isNothingLeft ? Optional.of(0L)
                 : Optional.of(Math.max(0, clock.wallMs() - unread.getNextRecordMs()))
                         .filter(_ -> unread.hasNextRecordMs());
-        return new ReadPosition(stored.partition(), stored.offset(), Optional.of(unread.getTo()),
+        return new ReadPosition(stored.partition(), offset, stored.isStored(), Optional.of(unread.getTo()),
                 Optional.of(lag), behindMs);
     }
 

@@ -88,12 +88,11 @@ public final class GroupDiagnosis {
 
     private HealthFinding stuckMember(String member, List<Progress> partitions) {
         PartitionNames names = PartitionNames.ofNames(partitions.stream().map(Progress::name).toList());
-        long lag = partitions.stream().mapToLong(Progress::lag).sum();
         return finding("memberWithoutProgress", Severity.DEGRADED, group.watchedMs(),
                 "Member %s holds %s and has committed nothing for at least %s, though %s.".formatted(
                         member,
                         names.counted("partition"), Wording.duration(group.watchedMs()),
-                        lag == 0 ? "records wait" : Wording.waiting(lag)),
+                        ObservedGroup.waiting(partitions)),
                 "It processes a long batch, commits rarely, or hangs.",
                 "Look at its log and its threads; when it is restarted, others take its partitions.")
                 .affecting(names);

@@ -1,6 +1,7 @@
 package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.Wording;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,9 +39,10 @@ public record ObservedGroup(String groupId, String state, boolean isRebalancing,
             return topic + "-" + partition;
         }
 
-        /** The number of offsets from the committed one to the end; 0 if unknown. */
+        /** The number of offsets from the committed one, or else from the first, to the end; 0 if unknown. */
         long lag() {
-            return committed == null || end == null ? 0 : Math.max(0, end - committed);
+            Long next = committed == null ? start : committed;
+            return next == null || end == null ? 0 : Math.max(0, end - next);
         }
     }
 
@@ -61,7 +63,8 @@ public record ObservedGroup(String groupId, String state, boolean isRebalancing,
 
     /** Returns a sentence, with a space before it, about the partitions that {@link #lag} leaves out; empty for none. */
     String unknownLag() {
-        return unknownLag(partitions.stream().filter(each -> each.end() == null).count());
+        return partitions.isEmpty() ? " It has no offsets, so its lag is unknown."
+                : unknownLag(partitions.stream().filter(each -> each.end() == null).count());
     }
 
     static String unknownLag(long unknown) {
@@ -70,5 +73,11 @@ public record ObservedGroup(String groupId, String state, boolean isRebalancing,
 
     long lag() {
         return partitions.stream().mapToLong(Progress::lag).sum();
+    }
+
+    /** Says how many records wait in some partitions, which is an upper bound if one has no committed offset. */
+    static String waiting(List<Progress> partitions) {
+        boolean isBound = partitions.stream().anyMatch(each -> each.committed() == null && each.lag() > 0);
+        return (isBound ? "up to " : "") + Wording.waiting(partitions.stream().mapToLong(Progress::lag).sum());
     }
 }

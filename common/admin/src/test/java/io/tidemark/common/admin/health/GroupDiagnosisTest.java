@@ -46,6 +46,14 @@ class GroupDiagnosisTest {
     }
 
     @Test
+    void aGroupThatHasNeverCommittedHasNotReadEverything() {
+        assertThat(diagnose(1, false, new Progress("orders", 3, null, 2L, 9L, "m", false, null))).singleElement()
+                .extracting(HealthFinding::text).asString().contains("though up to 7 records wait");
+        assertThat(diagnose(0, false)).singleElement().extracting(HealthFinding::text).asString()
+                .contains("its lag is unknown").doesNotContain("read everything");
+    }
+
+    @Test
     void aLongRebalanceIsNamed() {
         assertThat(diagnose(2, true, progress(4, 0, 10, false, null))).singleElement()
                 .matches(each -> each.text()

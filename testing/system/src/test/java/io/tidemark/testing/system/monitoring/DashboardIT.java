@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +31,7 @@ class DashboardIT {
     /** Panels of what the clients do in this test; elsewhere 0 is a good value. */
     private static final List<String> BUSY = List.of("Nodes that answer", "Active controllers",
             "Records written",
-            "Bytes written", "Bytes read", "Requests", "Members", "Size of topics", "Partitions led",
+            "Bytes written", "Bytes read", "Requests", "Members", "Backlog", "Size of topics", "Partitions led",
             "Replication", "CPU", "Connections", "Open files");
 
     @TempDir
@@ -58,6 +59,7 @@ class DashboardIT {
             String bootstrap = cluster.nodes().bootstrapServers();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
                 admin.createTopics(List.of(new NewTopic("orders", 3, (short) 3))).all().get();
+                admin.alterShareGroupOffsets("workers", Map.of(new TopicPartition("orders", 0), 0L)).all().get();
             }
             try (SteadyProducer producer = new SteadyProducer(bootstrap, "orders", 3,
                     SteadyProducer.DEFAULT_REQUEST_TIMEOUT_MS);

@@ -2,6 +2,7 @@ package io.tidemark.testing.system.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.id.RedriveGroup;
 import io.tidemark.common.tls.TestAuthority;
 import io.tidemark.testing.cluster.FreePorts;
 import io.tidemark.testing.cluster.Pause;
@@ -40,6 +41,7 @@ class MonitoringFilesIT {
     private static final String SETTINGS = """
             offsets.topic.replication.factor=1
             offsets.topic.num.partitions=1
+            share.coordinator.state.topic.num.partitions=1
             listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SSL
             remote.log.storage.system.enable=true
             backup.interval.ms=0
@@ -75,7 +77,7 @@ class MonitoringFilesIT {
         }
     }
 
-    /** Creates topics and a group, since the page has only metrics with a value. */
+    /** Creates topics and groups, since the page has only metrics with a value. */
     private static void commitOffset(String bootstrapServers) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers))) {
             admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1),
@@ -84,6 +86,10 @@ class MonitoringFilesIT {
                     .all().get();
             admin.alterConsumerGroupOffsets("billing",
                     Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0))).all().get();
+            admin.alterShareGroupOffsets("workers", Map.of(new TopicPartition("orders", 0), 0L)).all().get();
+            admin.alterConsumerGroupOffsets(RedriveGroup.of("workers"),
+                    Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0, RedriveGroup.MARK))).all()
+                    .get();
         }
     }
 

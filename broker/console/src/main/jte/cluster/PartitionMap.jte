@@ -5,6 +5,7 @@
 @template.ui.heading(title = "Partitions")
 @template.ui.filter(here = view.topics().here(), label = "Filter by topic", more = @`<span class="map muted"><b>0</b> leader <i>0</i> in sync <s>0</s> out of sync</span>`)
 <div id="results">
+  @template.topics.hidden(view.hidden())
   @template.ui.live(id = "map", source = view.source(), everyMs = 500, content = @`
     @template.cluster.ownView(view.own())
     <div class="card table">

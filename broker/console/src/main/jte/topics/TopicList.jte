@@ -7,6 +7,7 @@
   <label class="check"><input type="checkbox" name="internal" checked="${view.withInternal()}">Internal topics</label>
 `)
 <div id="results" class="card table">
+  @template.topics.hidden(view.hidden())
   <table>
     <thead>
       !{Href here = view.topics().here();}

@@ -6,6 +6,7 @@ import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.repair.RequestedScrubs;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.status.ClusterStatus;
+import io.tidemark.broker.status.HiddenTopicCounter;
 import io.tidemark.broker.status.InitialCatchUp;
 import io.tidemark.broker.status.Readiness;
 import io.tidemark.broker.status.TierStatuses;
@@ -101,6 +102,7 @@ final class StatusService implements BrokerService {
         Clock clock = context.environment().clock();
         List<NodeOperation<?>> operations = new ArrayList<>(List.of(
                 new RequestedScrubs(context.metadataShard(), clock, replicas.host()).operation(),
+                HiddenTopicCounter.operation(),
                 NodeOperation.ofTopics(NodeStatusRequest::getIncludeCluster,
                         call -> cluster.describe(call.arguments(), call::complete, call::closeConnection)),
                 NodeOperation.ofTopics(request -> request.getIncludeCluster() || request.hasScrub(),

@@ -39,6 +39,8 @@ import io.tidemark.common.status.DisconnectRequest;
 import io.tidemark.common.status.DisconnectResult;
 import io.tidemark.common.status.GroupsPart;
 import io.tidemark.common.status.GroupsRequest;
+import io.tidemark.common.status.HiddenTopicCounts;
+import io.tidemark.common.status.HiddenTopicsRequest;
 import io.tidemark.common.status.HostedLog;
 import io.tidemark.common.status.HostedLogsPart;
 import io.tidemark.common.status.ListedSchedule;
@@ -212,6 +214,21 @@ class EveryOperationAccessTest {
 
         assertThat(handled).containsExactly(arguments);
         assertThat(audited).singleElement().asString().contains("orders-0", "billing");
+    }
+
+    @Test
+    void hiddenTopicsAreCountedOnlyForAClientThatMayDescribeTheCluster() {
+        given(NodeCall.response(HiddenTopicCounts.getDefaultInstance()).toBuilder());
+        assertThat(hiddenTopics(DESCRIBE)).isEqualTo(2);
+        assertThat(hiddenTopics(DESCRIBE, ON_OPEN)).isEqualTo(1);
+        assertThat(hiddenTopics(ON_OPEN)).isZero();
+        assertThat(audited).isEmpty();
+    }
+
+    private int hiddenTopics(AccessRight... rights) {
+        StatusParts response = ask(NodeCall.COUNT_HIDDEN_TOPICS.request(HiddenTopicsRequest.getDefaultInstance()),
+                rights);
+        return NodeCall.COUNT_HIDDEN_TOPICS.resultIn(response.get(CallPart.class)).orElseThrow().getTopics();
     }
 
     @Test

@@ -8,12 +8,12 @@ import io.tidemark.cli.reassign.PlanExecution;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.plan.BalanceInputs;
+import io.tidemark.common.admin.plan.BalancePreview;
 import io.tidemark.common.admin.plan.LoadSample;
 import io.tidemark.common.admin.plan.LoadSample.BrokerLatency;
 import io.tidemark.common.admin.plan.ObservedLayout;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.balance.BalancePlan;
-import io.tidemark.common.balance.BalancePlanner;
 import io.tidemark.common.balance.CopyRateControl;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.system.SystemClock;
@@ -63,6 +63,7 @@ public final class BalanceCommand extends ConnectingCommand {
         try (ClusterClient client = options.connect()) {
             EndOffsetProbe probe = new EndOffsetProbe(client, clock);
             ObservedLayout observed = ObservedLayout.read(client);
+            observed.requireAllTopics();
             observed.layout().requireTopics(fixed, client);
             LoadSample sample = LoadSample.take(client, clock, probe, observed);
             CopyRateControl control = new CopyRateControl(limit == null ? HIGHEST_RATE : limit,
@@ -79,9 +80,10 @@ public final class BalanceCommand extends ConnectingCommand {
 
     private ShownPlan plan(ObservedLayout observed, LoadSample sample) throws CommandException {
         Long limit = moves.throttle();
-        BalancePlan plan = BalancePlanner.plan(BalanceInputs.of(observed, sample, drained, fixed));
+        BalancePreview preview = BalancePreview.of(observed, sample, drained, fixed);
+        BalancePlan plan = preview.plan();
         requirePossible(plan.obstacles());
-        BalanceView view = new BalanceView(plan, limit == null ? ESTIMATED_RATE : limit);
+        BalanceView view = new BalanceView(preview, limit == null ? ESTIMATED_RATE : limit);
         if (!isSure && !moves.isDryRun() && !plan.moves().isEmpty())
             throw new CommandException(showOnly(view));
         return new ShownPlan(BalanceInputs.toReassignment(plan), view);

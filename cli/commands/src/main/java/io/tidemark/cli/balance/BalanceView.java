@@ -1,6 +1,7 @@
 package io.tidemark.cli.balance;
 
 import io.tidemark.cli.reassign.PlanExecution.PlanView;
+import io.tidemark.common.admin.plan.BalancePreview;
 import io.tidemark.common.admin.text.BrokerIdList;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.DataSize;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** Shows each move of a plan with its reason, and the brokers before and after. */
 final class BalanceView implements PlanView {
@@ -23,11 +25,13 @@ final class BalanceView implements PlanView {
     private static final int MAX_ROWS = 20;
 
     private final BalancePlan plan;
+    private final Set<Integer> stopped;
     private final long bytesPerSecond;
 
     /** @param bytesPerSecond the rate of each broker that the estimate assumes */
-    BalanceView(BalancePlan plan, long bytesPerSecond) {
-        this.plan = plan;
+    BalanceView(BalancePreview preview, long bytesPerSecond) {
+        plan = preview.plan();
+        stopped = preview.stopped();
         this.bytesPerSecond = bytesPerSecond;
     }
 
@@ -43,13 +47,15 @@ final class BalanceView implements PlanView {
             out.println("... and " + ConsoleText.count(plan.moves().size() - MAX_ROWS, "more partition")
                     + " (--json shows all)");
         out.println();
-        Table brokers = new Table("BROKER", "REPLICAS", "NEW", "LEADS", "NEW", "SIZE", "NEW", "LOAD", "NEW");
+        Table brokers = new Table("BROKER", "REPLICAS", "NEW", "LEADS", "NEW", "SIZE", "NEW", "LOAD", "NEW",
+                "STATE");
         for (int i = 0; i < plan.before().size(); i++) {
             BrokerShare before = plan.before().get(i);
             BrokerShare after = plan.after().get(i);
             brokers.row(before.broker(), before.replicas(), after.replicas(), before.leaders(),
                     after.leaders(), DataSize.format(before.bytes()), DataSize.format(after.bytes()),
-                    DataSize.format(before.load()) + "/s", DataSize.format(after.load()) + "/s");
+                    DataSize.format(before.load()) + "/s", DataSize.format(after.load()) + "/s",
+                    stopped.contains(before.broker()) ? "not running" : null);
         }
         brokers.print(out, "");
     }

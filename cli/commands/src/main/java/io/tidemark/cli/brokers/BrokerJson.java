@@ -19,7 +19,7 @@ record BrokerJson(int broker, String state, @Nullable String rack, @Nullable Str
     static BrokerJson of(BrokerSummary broker) {
         BrokerStorage storage = broker.storage();
         return new BrokerJson(broker.id(), broker.state().name().toLowerCase(Locale.ROOT), broker.rack(),
-                broker.address(), broker.leaders(), broker.replicas(), broker.outOfSync().size(),
+                broker.address(), broker.leaders(), broker.replicas(), broker.outOfSyncCount(),
                 storage == null ? null : (Long) storage.bytes(),
                 storage == null ? OptionalLong.empty() : storage.usableBytes(), broker.isCordoned());
     }

@@ -1,8 +1,10 @@
 package io.tidemark.cli.brokers;
 
+import io.tidemark.common.admin.cluster.HiddenTopics;
 import io.tidemark.common.admin.plan.BrokerStorage;
 import io.tidemark.common.admin.plan.ObservedLayout;
 import io.tidemark.common.admin.text.BrokerIdList;
+import io.tidemark.common.status.HiddenReplicas;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,11 +22,12 @@ import org.jspecify.annotations.Nullable;
  * @param node its address and rack; null if it is not registered
  * @param leaders how many partitions it leads
  * @param replicas how many replicas it holds, those included that it is getting
- * @param outOfSync its replicas that are not in sync
+ * @param outOfSync its replicas that are not in sync, of the topics that the client may describe
+ * @param hiddenOutOfSync how many of the other topics are not
  * @param storage its log directories; null if it did not answer
  */
 record BrokerSummary(int id, @Nullable Node node, int leaders, int replicas, List<TopicPartition> outOfSync,
-        @Nullable BrokerStorage storage, boolean isCordoned) {
+        int hiddenOutOfSync, @Nullable BrokerStorage storage, boolean isCordoned) {
     /** Whether a broker can serve clients. */
     enum State {
         RUNNING("running"), FENCED("not running"), UNREGISTERED("unregistered");
@@ -58,6 +61,11 @@ record BrokerSummary(int id, @Nullable Node node, int leaders, int replicas, Lis
                 }
             }
         }
+        HiddenTopics hidden = observed.hiddenTopics();
+        for (HiddenReplicas each : hidden.counts().getBrokersList()) {
+            leaders.merge(each.getBrokerId(), each.getLeaders(), Integer::sum);
+            replicas.merge(each.getBrokerId(), each.getReplicas(), Integer::sum);
+        }
         Map<Integer, Node> nodes = new HashMap<>();
         observed.nodes().forEach(each -> nodes.put(each.id(), each));
         TreeSet<Integer> ids = new TreeSet<>(nodes.keySet());
@@ -65,8 +73,13 @@ record BrokerSummary(int id, @Nullable Node node, int leaders, int replicas, Lis
         return ids.stream()
                 .map(id -> new BrokerSummary(id, nodes.get(id), leaders.getOrDefault(id, 0),
                         replicas.getOrDefault(id, 0), outOfSync.getOrDefault(id, List.of()),
-                        observed.storage().get(id), observed.placements().get(id).getCordoned()))
+                        hidden.on(id).getOutOfSync(), observed.storage().get(id),
+                        observed.placements().get(id).getCordoned()))
                 .toList();
+    }
+
+    int outOfSyncCount() {
+        return outOfSync.size() + hiddenOutOfSync;
     }
 
     State state() {

@@ -65,6 +65,9 @@ final class DescribeBrokerCommand extends ConnectingCommand {
                     .map(TopicPartition::toString).collect(Collectors.joining(", ")))
                     + (outOfSync.size() > MAX_NAMES ? " and " + (outOfSync.size() - MAX_NAMES) + " more"
                             : ""));
+        if (broker.hiddenOutOfSync() > 0)
+            out.println("  Not in sync: " + ConsoleText.count(broker.hiddenOutOfSync(), "replica")
+                    + " of topics that you may not describe");
     }
 
     private static String address(BrokerSummary broker) {

@@ -32,7 +32,7 @@ final class ListBrokersCommand extends ConnectingCommand {
         for (BrokerSummary each : brokers)
             table.row(each.id(), each.state().text(), each.address(), each.rack(), each.leaders(),
                     each.replicas(),
-                    each.outOfSync().size(), size(each.storage()), free(each.storage()),
+                    each.outOfSyncCount(), size(each.storage()), free(each.storage()),
                     each.isCordoned() ? "yes" : null);
         table.print(out(), "");
         return 0;

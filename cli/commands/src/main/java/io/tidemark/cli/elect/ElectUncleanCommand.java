@@ -75,7 +75,7 @@ final class ElectUncleanCommand extends ConnectingCommand {
                 BrokerIdList.text(each.complete())));
         table.print(out(), "");
         if (candidates.isEmpty())
-            out().println("Every partition has a leader");
+            out().println("Every partition" + partitions.limitation() + " has a leader");
     }
 
     private void conclude(List<Outcome> outcomes) throws CommandException {

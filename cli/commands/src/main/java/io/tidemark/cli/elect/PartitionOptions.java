@@ -2,6 +2,7 @@ package io.tidemark.cli.elect;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.HiddenTopics;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
@@ -21,12 +22,22 @@ final class PartitionOptions {
         "--partition"}, paramLabel = "N", split = ",", description = "Only this partition of the topic; may be repeated.")
     private List<Integer> partitions = List.of();
 
+    private HiddenTopics hidden = HiddenTopics.NONE;
+
+    /** Returns the words that limit a statement about all partitions to those that {@link #read} could see. */
+    String limitation() {
+        return hidden.isEmpty() ? "" : " that you may describe";
+    }
+
     /** Reads the chosen partitions; those of all topics if none is named. */
     List<Candidate> read(ClusterClient clusterClient, CommandLine command) throws CommandException {
         if (topic == null && !partitions.isEmpty())
             throw new ParameterException(command, "--partition needs a --topic");
-        if (topic == null)
+        if (topic == null) {
+            hidden = HiddenTopics.read(clusterClient, true);
+            hidden.notice().ifPresent(each -> command.getErr().println(each + " They are left out."));
             return Candidate.of(clusterClient.topics(clusterClient.topicNames(true)));
+        }
         List<TopicPartition> chosen = TopicPartitions.read(clusterClient, topic, partitions,
                 AclOperation.DESCRIBE);
         return Candidate.of(List.of(clusterClient.topic(topic))).stream()

@@ -51,6 +51,7 @@ public final class BrokerDrain {
      */
     public boolean run(ObservedLayout before, Set<Integer> drained, boolean mayCordon, DrainPlanner planner)
             throws CommandException {
+        before.requireAllReplicas(drained);
         execution.noteAvoided(before, drained);
         ShownPlan first = planner.plan(before);
         try {
@@ -60,13 +61,13 @@ public final class BrokerDrain {
             }
             ObservedLayout observed = newlyCordoned.isEmpty() ? before : ObservedLayout.read(client);
             ShownPlan last = newlyCordoned.isEmpty() ? first : planner.plan(observed);
-            drained.stream().filter(id -> observed.hiddenReplicas(id) > 0)
-                    .forEach(id -> execution.note(
-                            "Broker " + id + " keeps the replicas of topics that you may not describe"));
             boolean isDone = execution.run(observed, last.plan(), last.view());
             if (isDone && !drained.isEmpty())
                 noteDeletedTopics(drained);
-            return isDone;
+            List<Integer> keeping = drained.stream().filter(id -> observed.hiddenReplicas(id) > 0).toList();
+            keeping.forEach(id -> execution
+                    .note("Broker " + id + " keeps the replicas of topics that you may not describe"));
+            return isDone && keeping.isEmpty();
         } catch (CommandException e) {
             if (!execution.hasStarted())
                 newlyCordoned.forEach(this::undo);

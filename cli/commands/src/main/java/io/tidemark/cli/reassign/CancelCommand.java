@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
             "  tidemark reassign cancel --topics orders"})
 final class CancelCommand extends ConnectingCommand {
     @Option(names = {"--topics",
-        "--topic"}, split = ",", paramLabel = "NAME", description = "Only the partitions of these topics (default: all); others keep the limit.")
+        "--topic"}, split = ",", paramLabel = "NAME", description = "Only the partitions of these topics (default: all); others keep the limit until they have moved.")
     private Set<String> topics = new TreeSet<>();
 
     @Option(names = "--dry-run", description = "Show what would be cancelled; change nothing.")
@@ -46,10 +46,22 @@ final class CancelCommand extends ConnectingCommand {
                 reassignments.cancel(partitions);
                 if (topics.isEmpty())
                     new CopyThrottle(client).remove();
+                else if (!partitions.isEmpty())
+                    releaseThrottle(reassignments);
             }
         }
         print(partitions, out());
         return 0;
+    }
+
+    /** The moves are cancelled all the same, and this takes other rights. */
+    private void releaseThrottle(Reassignments reassignments) {
+        try {
+            reassignments.releaseThrottle();
+        } catch (CommandException e) {
+            err().println(ConsoleText.sanitize("A throttle may remain: " + e.getMessage()
+                    + "; 'tidemark reassign watch --remove-throttle' removes it"));
+        }
     }
 
     private void print(List<TopicPartition> partitions, PrintWriter out) {

@@ -38,7 +38,7 @@ final class PlanCommand extends ConsoleCommand {
         ReassignmentPlan planned;
         try (ClusterClient client = options.connect()) {
             observed = ObservedLayout.read(client);
-            planned = plan.plan(observed.layout(), null, client);
+            planned = plan.plan(observed, null, client, err());
         }
         PlanReport report = new PlanReport(observed.layout(), planned);
         if (file != null)

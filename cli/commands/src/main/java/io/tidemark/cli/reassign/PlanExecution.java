@@ -42,6 +42,7 @@ import picocli.CommandLine;
  */
 public final class PlanExecution {
     private static final long POLL_MS = 250;
+    private static final String REMOVE_THROTTLE = " --remove-throttle";
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     /** For how long a cluster may fail to answer before the command ends. */
@@ -216,12 +217,21 @@ public final class PlanExecution {
     private boolean detach(ReassignmentPlan plan, PlanView report) throws CommandException {
         reassignments.start(plan.moves());
         hasStarted = true;
-        return finish("Started: " + report.summary() + "; 'tidemark reassign watch" + throttleOption()
+        return finish("Started: " + report.summary() + "; 'tidemark reassign watch" + handOverThrottle()
                 + "' shows the progress", plan.moves().size(), 0);
     }
 
-    private String throttleOption() {
-        return rate == 0 ? "" : " --remove-throttle";
+    /**
+     * Leaves the removal of the throttle to the cluster, since this command ends before its moves.
+     *
+     * @return the option with which {@code watch} removes it, if the cluster will not
+     */
+    private String handOverThrottle() {
+        try {
+            return rate == 0 || throttle.removeAfterLastMove() ? "" : REMOVE_THROTTLE;
+        } catch (CommandException unavailableOrRefused) {
+            return REMOVE_THROTTLE;
+        }
     }
 
     private boolean watch(ReassignmentPlan plan, List<PlannedMove> underWay) throws CommandException {
@@ -233,10 +243,10 @@ public final class PlanExecution {
             try (Progress shown = new Progress(err, clock)) {
                 follow(progress, shown);
             } catch (CommandException e) {
-                throw new CommandException(e.getMessage() + "; " + remainder(progress), e);
+                throw new CommandException(e.getMessage() + "; " + remainder(progress, e), e);
             }
             if (!progress.moves().isEnded()) {
-                err.println("Interrupted: " + remainder(progress));
+                err.println("Interrupted: " + remainder(progress, handOverThrottle()));
                 err.flush();
                 return false;
             }
@@ -260,11 +270,16 @@ public final class PlanExecution {
         }
     }
 
+    /** A cluster that has stopped responding is not asked to remove the throttle. */
+    private String remainder(PlanProgress progress, CommandException failure) {
+        boolean isSilent = failure.getCause() instanceof RetriableException;
+        return remainder(progress, isSilent && rate != 0 ? REMOVE_THROTTLE : handOverThrottle());
+    }
+
     /** What goes on in the cluster after the command has ended early. */
-    private String remainder(PlanProgress progress) {
+    private static String remainder(PlanProgress progress, String watchOption) {
         String copied = "still being copied: %s ('tidemark reassign watch%s' shows how far)"
-                .formatted(ConsoleText.count(progress.moves().active().size(), "partition"),
-                        throttleOption());
+                .formatted(ConsoleText.count(progress.moves().active().size(), "partition"), watchOption);
         return progress.moves().waitingCount() == 0 ? copied
                 : "%s; not started: %s (run the command again for them)".formatted(copied,
                         ConsoleText.count(progress.moves().waitingCount(), "partition"));

@@ -4,10 +4,12 @@ import io.tidemark.cli.cluster.ConnectionOptions;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.plan.LayoutBroker;
+import io.tidemark.common.admin.plan.ObservedLayout;
 import io.tidemark.common.admin.plan.PlanFile;
 import io.tidemark.common.admin.plan.PlanGoal;
 import io.tidemark.common.admin.plan.ReassignmentPlan;
 import io.tidemark.common.admin.plan.ReplicaLayout;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -52,8 +54,12 @@ final class PlanOptions {
     }
 
     /** Makes a plan for a layout: from a file, if there is one, else from the other options. */
-    ReassignmentPlan plan(ReplicaLayout layout, @Nullable Path file, ClusterClient client)
+    ReassignmentPlan plan(ObservedLayout observed, @Nullable Path file, ClusterClient client, PrintWriter err)
             throws CommandException {
+        if (file == null && topics.isEmpty())
+            observed.requireAllTopics();
+        observed.hiddenTopics().notice().ifPresent(each -> err.println(each + " The totals leave them out."));
+        ReplicaLayout layout = observed.layout();
         if (file == null) {
             layout.requireTopics(topics, client);
             return goal(layout).plan(layout);

@@ -38,7 +38,7 @@ final class RunPlanCommand extends ConsoleCommand {
             PlanExecution execution = new PlanExecution(client, moves, spec.commandLine());
             if (file == null && !plan.namesReceivers())
                 execution.noteAvoided(observed, Set.of());
-            return execution.run(observed, plan.plan(observed.layout(), file, client)) ? 0 : 1;
+            return execution.run(observed, plan.plan(observed, file, client, err())) ? 0 : 1;
         }
     }
 }

@@ -166,7 +166,7 @@ final class ClusterStatusCommand extends ConnectingCommand {
                     cluster.isMetadataOld(),
                     cluster.nodes().stream().map(each -> node(each, diagnosis)).toList(),
                     controllers(cluster.quorum(), diagnosis),
-                    new PartitionCounts(cluster.partitions().size(), byCondition), cluster.automaticBalance(),
+                    new PartitionCounts(cluster.partitionCount(), byCondition), cluster.automaticBalance(),
                     findings.stream().map(FindingOutput::json).toList(), cluster.unread(),
                     cluster.cordoned(),
                     diagnosis.racks().map(each -> new RacksJson(each.survivesAnyLoss(), each.losses(),

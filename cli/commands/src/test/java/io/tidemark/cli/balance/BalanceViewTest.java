@@ -2,6 +2,7 @@ package io.tidemark.cli.balance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.admin.plan.BalancePreview;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.balance.BalanceBroker;
 import io.tidemark.common.balance.BalanceInput;
@@ -13,6 +14,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +28,7 @@ class BalanceViewTest {
             IntStream.range(0, 10).mapToObj(
                     i -> new BalancePartition("orders", i, List.of(1), 100 * MEGABYTE, MEGABYTE, true))
                     .toList()));
-    private final BalanceView view = new BalanceView(plan, 10 * MEGABYTE);
+    private final BalanceView view = new BalanceView(new BalancePreview(plan, Set.of()), 10 * MEGABYTE);
     private final StringWriter text = new StringWriter();
 
     @Test

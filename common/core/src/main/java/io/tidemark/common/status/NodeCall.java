@@ -23,6 +23,10 @@ public record NodeCall<Q extends Message, R extends Message>(String name, Parser
     public static final NodeCall<RedriveRequest, RedriveResult> REDRIVE = new NodeCall<>("redrive",
             RedriveRequest.parser(), RedriveResult.parser());
 
+    /** Counts the topics that the client may not describe. */
+    public static final NodeCall<HiddenTopicsRequest, HiddenTopicCounts> COUNT_HIDDEN_TOPICS = new NodeCall<>(
+            "count-hidden-topics", HiddenTopicsRequest.parser(), HiddenTopicCounts.parser());
+
     public NodeStatusRequest request(Q value) {
         return NodeStatusRequest.newBuilder()
                 .setCall(CallRequest.newBuilder().setName(name).setArguments(value.toByteString())).build();

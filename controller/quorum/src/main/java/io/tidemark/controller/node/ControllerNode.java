@@ -38,6 +38,7 @@ import io.tidemark.controller.active.QuorumController;
 import io.tidemark.controller.balance.AutomaticBalance;
 import io.tidemark.controller.call.CallServer;
 import io.tidemark.controller.client.BootstrapSearch;
+import io.tidemark.controller.decision.config.ThrottleRemoval;
 import io.tidemark.controller.decision.token.ExpiredTokensSweep;
 import io.tidemark.controller.decision.topic.TopicPurges;
 import io.tidemark.controller.identity.AddressExchange;
@@ -273,7 +274,7 @@ public final class ControllerNode implements AutoCloseable {
         ToolGateway gateway = new ToolGateway(shard(), port, calls, committed);
         shard().execute(() -> pulls.balance(balance));
         observe(pulls, gateway, lifecycle, quorum.registrar(), new BootstrapConfigWriter(config, active),
-                tokenExpiry(config, active), topicPurges(active, clock), balance);
+                tokenExpiry(config, active), topicPurges(active, clock), throttleRemoval(active), balance);
         return gateway;
     }
 
@@ -450,6 +451,12 @@ public final class ControllerNode implements AutoCloseable {
         return new PeriodicSweep(shard(), active, TopicPurges.INTERVAL_MS,
                 () -> active.committed().deletions().keptById().isEmpty() ? null
                         : new TopicPurges(clock.agreedMs()));
+    }
+
+    private PeriodicSweep throttleRemoval(QuorumController active) {
+        ThrottleRemoval.Trigger trigger = new ThrottleRemoval.Trigger();
+        return new PeriodicSweep(shard(), active, ThrottleRemoval.INTERVAL_MS,
+                () -> trigger.check(active.committed()));
     }
 
     /** Removes expired delegation tokens. */

@@ -5,6 +5,7 @@ import io.tidemark.broker.console.web.Paged;
 import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.cluster.HiddenTopics;
 import io.tidemark.common.admin.text.BrokerIdList;
 import io.tidemark.common.status.TroubledPartition;
 import java.util.ArrayList;
@@ -24,13 +25,13 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 
 /** The replicas of some topics by broker. Its live part names them by id, so that rows stay, and no poll lists all topics. */
-public record PartitionMap(OwnView own, Paged<TopicDescription> topics) implements View {
+public record PartitionMap(OwnView own, Paged<TopicDescription> topics, HiddenTopics hidden) implements View {
     public static final int MAX_PARTITIONS = 64;
 
     static PartitionMap read(Visit visit) throws CommandException {
         OwnView own = OwnView.read(visit);
-        Paged<Uuid> ids = Paged.of(visit,
-                visit.all("ids").isEmpty() ? troubledFirst(visit, own) : parse(visit.text("ids")));
+        boolean isPoll = !visit.all("ids").isEmpty();
+        Paged<Uuid> ids = Paged.of(visit, isPoll ? parse(visit.text("ids")) : troubledFirst(visit, own));
         var described = visit.cluster().admin().describeTopics(TopicCollection.ofTopicIds(ids.rows()))
                 .topicIdValues();
         List<TopicDescription> topics = new ArrayList<>();
@@ -38,7 +39,8 @@ public record PartitionMap(OwnView own, Paged<TopicDescription> topics) implemen
             visit.cluster()
                     .awaitUnless(UnknownTopicIdException.class, Objects.requireNonNull(described.get(id)))
                     .ifPresent(topics::add);
-        return new PartitionMap(own, ids.with(topics));
+        return new PartitionMap(own, ids.with(topics),
+                isPoll ? HiddenTopics.NONE : HiddenTopics.in(List.of(visit.ownStatus(HiddenTopics.request(true)))));
     }
 
     private static List<Uuid> troubledFirst(Visit visit, OwnView own) throws CommandException {

@@ -61,7 +61,7 @@ public final class ReassignmentPages {
         reassignments.cancel(partitions);
         String notice = "Cancelled the moves of " + Formats.count(partitions.size(), "partition");
         try {
-            reassignments.removeUnusedThrottle();
+            reassignments.releaseThrottle();
         } catch (CommandException e) {
             throw new CommandException(notice + ", but failed to remove the throttle: " + e.getMessage(), e);
         }

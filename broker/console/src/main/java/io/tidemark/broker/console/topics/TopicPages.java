@@ -11,6 +11,7 @@ import io.tidemark.broker.console.web.View;
 import io.tidemark.broker.console.web.Visit;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.HiddenTopics;
 import io.tidemark.common.admin.cluster.TopicLogs;
 import io.tidemark.common.admin.cluster.TopicLogs.LogTotals;
 import io.tidemark.common.admin.cluster.TopicSummary;
@@ -34,7 +35,8 @@ public final class TopicPages {
 
     public record TopicListRow(TopicSummary summary, LogTotals totals) {}
 
-    public record TopicList(Paged<TopicListRow> topics, boolean withInternal) implements View {}
+    public record TopicList(Paged<TopicListRow> topics, boolean withInternal, HiddenTopics hidden)
+            implements View {}
 
     public record TopicDetails(TopicSummary summary, LogTotals totals, Paged<TopicPartitionInfo> partitions,
             TopicLogs logs) implements View {}
@@ -63,8 +65,8 @@ public final class TopicPages {
         boolean withInternal = visit.flag("internal");
         List<String> names = Paged.filter(visit, cluster.topicNames(withInternal), name -> name);
         return new FullPage(MenuItem.TOPICS, "Topics",
-                new TopicList(Paged.sorted(visit, names, some -> rows(cluster, some), COLUMNS),
-                        withInternal));
+                new TopicList(Paged.sorted(visit, names, some -> rows(cluster, some), COLUMNS), withInternal,
+                        HiddenTopics.in(List.of(visit.ownStatus(HiddenTopics.request(withInternal))))));
     }
 
     private static List<TopicListRow> rows(ClusterClient cluster, List<String> names)

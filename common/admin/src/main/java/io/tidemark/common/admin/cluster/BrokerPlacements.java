@@ -4,7 +4,6 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.NodeStatusResult.Answered;
 import io.tidemark.common.status.BalancePart;
 import io.tidemark.common.status.BrokerPlacement;
-import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.StatusParts;
 import java.time.Duration;
 import java.util.Collection;
@@ -27,7 +26,7 @@ public record BrokerPlacements(List<StatusParts> statuses) {
     public static BrokerPlacements read(ClusterClient client, Collection<Node> brokers)
             throws CommandException {
         return of(client.nodeStatusClient().ask(brokers.stream().filter(each -> !each.isFenced()).toList(),
-                NodeStatusRequest.newBuilder().setIncludePlacements(true).build(), TIMEOUT).values());
+                HiddenTopics.request(true).setIncludePlacements(true).build(), TIMEOUT).values());
     }
 
     public static BrokerPlacements of(Collection<NodeStatusResult> results) {
@@ -38,6 +37,11 @@ public record BrokerPlacements(List<StatusParts> statuses) {
     /** Whether all brokers that responded have reported placements. Apache Kafka's do not respond. */
     public boolean isSupported() {
         return !statuses.isEmpty() && statuses.stream().allMatch(each -> !all(each).isEmpty());
+    }
+
+    /** Returns the topics that the client may not describe; none if the request has not asked for them. */
+    public HiddenTopics hiddenTopics() {
+        return HiddenTopics.in(statuses);
     }
 
     public boolean hasResponded(int id) {

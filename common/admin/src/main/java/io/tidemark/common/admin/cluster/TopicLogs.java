@@ -71,6 +71,24 @@ public final class TopicLogs {
      */
     public record LogTotals(long offsets, long localBytes, long remoteBytes, int unknownPartitions) {}
 
+    /**
+     * The space that a topic takes on the brokers.
+     *
+     * @param diskBytes of all replicas whose brokers have answered
+     * @param diskBytesComplete whether all have
+     */
+    public record DiskUsage(long diskBytes, boolean diskBytesComplete) {}
+
+    /** Returns empty if no replica is known, as with Apache Kafka. */
+    public Optional<DiskUsage> diskUsage(TopicDescription topic) {
+        List<Optional<HostedLog>> replicas = topic.partitions().stream().flatMap(partition -> partition.replicas()
+                .stream().map(broker -> of(topic.name(), partition.partition(), broker.id()))).toList();
+        List<HostedLog> known = replicas.stream().flatMap(Optional::stream).toList();
+        return known.isEmpty() ? Optional.empty()
+                : Optional.of(new DiskUsage(known.stream().mapToLong(HostedLog::getLocalBytes).sum(),
+                        known.size() == replicas.size()));
+    }
+
     public LogTotals totals(TopicDescription topic) {
         List<HostedLog> leaders = topic.partitions().stream()
                 .flatMap(each -> ofLeader(topic.name(), each).stream()).toList();

@@ -1,7 +1,10 @@
 package io.tidemark.common.admin.health;
 
+import io.tidemark.common.admin.cluster.BrokerPlacements;
+import io.tidemark.common.admin.cluster.HiddenTopics;
 import io.tidemark.common.admin.health.ObservedQuorum.Led;
 import io.tidemark.common.admin.health.ObservedQuorum.Member;
+import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.Wording;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -52,15 +55,26 @@ record BrokerFindings(ObservedCluster cluster, BrokerStates brokers) {
         List<String> effects = new ArrayList<>();
         if (!affected.isEmpty())
             effects.add(affected.effect());
+        HiddenTopics hiddenTopics = cluster.hiddenTopics();
+        int hidden = ids.stream().mapToInt(id -> hiddenTopics.on(id).getReplicas()).sum();
+        if (hidden > 0)
+            effects.add("%s %s of topics that you may not describe.".formatted(
+                    ids.size() == 1 ? "It holds" : "They hold", ConsoleText.count(hidden, "replica")));
         if (condition == BrokerCondition.DOWN || condition == BrokerCondition.STOPPED)
             effects.addAll(lostVotes(ids));
         String remedy = remedy(absent);
-        if (condition == BrokerCondition.STOPPED && affected.isEmpty())
+        if (condition == BrokerCondition.STOPPED && affected.isEmpty() && holdNothing(ids))
             remedy += " If a broker is drained and gone for good, run 'tidemark brokers unregister "
                     + (ids.size() == 1 ? ids.iterator().next() : "ID") + "'.";
         return new HealthFinding(code(condition), affected.severity(), subject, sinceMs, problem(absent),
                 String.join(" ", effects), remedy).about(List.copyOf(ids))
                 .affecting(affected.names());
+    }
+
+    /** The placements also count the replicas of partitions that were not read. */
+    private boolean holdNothing(Set<Integer> ids) {
+        BrokerPlacements placements = cluster.placements();
+        return ids.stream().allMatch(id -> placements.get(id).getReplicas() == 0);
     }
 
     private static String code(BrokerCondition condition) {

@@ -6,6 +6,7 @@ import io.tidemark.common.admin.health.ObservedQuorum.Member;
 import io.tidemark.common.admin.health.ObservedQuorum.Unknown;
 import io.tidemark.common.admin.health.ReplicaCause.Behind;
 import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.status.HiddenTopicCounts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -65,6 +66,7 @@ public final class ClusterDiagnosis {
         findings.addAll(LatencyFindings.of(cluster, brokers, partitions));
         findings.addAll(StallFindings.of(cluster, diagnosis));
         findings.addAll(new BrokerFindings(cluster, brokers).of(partitions));
+        findings.addAll(HiddenTopicFindings.of(cluster));
         findings.addAll(DiskFindings.of(cluster));
         findings.addAll(MemoryFindings.of(cluster));
         findings.addAll(RegistryFindings.of(cluster));
@@ -172,6 +174,10 @@ public final class ClusterDiagnosis {
         Map<PartitionCondition, Integer> counts = new EnumMap<>(PartitionCondition.class);
         partitions.forEach(each -> counts.merge(each.condition(), 1, Integer::sum));
         counts.remove(PartitionCondition.IN_SYNC);
+        HiddenTopicCounts hidden = cluster.hiddenTopics().counts();
+        counts.merge(PartitionCondition.NO_LEADER, hidden.getLeaderless(), Integer::sum);
+        counts.merge(PartitionCondition.UNDER_REPLICATED, hidden.getUnderReplicated(), Integer::sum);
+        counts.values().removeIf(count -> count == 0);
         return counts;
     }
 
@@ -201,7 +207,13 @@ public final class ClusterDiagnosis {
         String troubled = partitionCounts().entrySet().stream()
                 .map(each -> ConsoleText.number(each.getValue()) + " " + each.getKey().words())
                 .collect(Collectors.joining(", "));
-        return ConsoleText.number(cluster.partitions().size()) + ", "
-                + (troubled.isEmpty() ? "all in sync" : troubled);
+        HiddenTopicCounts hidden = cluster.hiddenTopics().counts();
+        // Hidden partitions are counted by the metadata, which shows a failure late, or never without controllers.
+        boolean isInDoubt = hidden.getBrokersList().stream()
+                .anyMatch(each -> brokers.get(each.getBrokerId()).condition() != BrokerCondition.SERVING);
+        String well = isInDoubt ? "some on brokers that do not serve" : "all in sync";
+        return ConsoleText.number(cluster.partitionCount()) + ", " + (troubled.isEmpty() ? well : troubled)
+                + (hidden.getPartitions() == 0 ? ""
+                        : "; " + ConsoleText.number(hidden.getPartitions()) + " in topics that you may not describe");
     }
 }

@@ -21,7 +21,7 @@ final class DiskFindings {
 
     private static final String REFUSAL = "A broker with a full disk refuses new records, and others lead where they have room.";
     static final String REMEDY = "Lower retention.ms or retention.bytes of large topics, move replicas to "
-            + "other brokers, or enlarge the disk.";
+            + "other brokers, or enlarge the disk; 'tidemark topics list' shows the sizes.";
 
     private DiskFindings() {}
 

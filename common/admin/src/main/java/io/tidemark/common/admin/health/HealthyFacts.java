@@ -3,6 +3,7 @@ package io.tidemark.common.admin.health;
 import io.tidemark.common.admin.health.ObservedQuorum.Led;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.Wording;
+import io.tidemark.common.status.HiddenReplicas;
 import io.tidemark.common.status.NodeStatusResponse;
 
 /** States the facts that show that something is healthy. */
@@ -13,7 +14,7 @@ public final class HealthyFacts {
         return "The cluster is healthy: %s%s, and all replicas of %s are in sync.".formatted(
                 ConsoleText.count(cluster.nodes().size(), "broker"),
                 cluster.nodes().size() == 1 ? " serves" : " serve" + controllers(cluster.quorum()),
-                ConsoleText.count(cluster.partitions().size(), "partition"));
+                ConsoleText.count(cluster.partitionCount(), "partition"));
     }
 
     private static String controllers(ObservedQuorum quorum) {
@@ -37,8 +38,11 @@ public final class HealthyFacts {
     }
 
     public static String broker(int id, ObservedCluster cluster) {
-        long leads = cluster.partitions().stream().filter(each -> each.leader() == id).count();
-        long replicas = cluster.partitions().stream().filter(each -> each.replicas().contains(id)).count();
+        HiddenReplicas hidden = cluster.hiddenTopics().on(id);
+        long leads = hidden.getLeaders()
+                + cluster.partitions().stream().filter(each -> each.leader() == id).count();
+        long replicas = hidden.getReplicas()
+                + cluster.partitions().stream().filter(each -> each.replicas().contains(id)).count();
         String uptime = cluster.nodes().stream().filter(each -> each.id() == id).map(ObservedNode::status)
                 .filter(each -> each != null).map(NodeStatusResponse::getUptimeMs)
                 .map(each -> " has served for " + Wording.duration(each)).findFirst().orElse(" serves");
@@ -64,7 +68,7 @@ public final class HealthyFacts {
         return "Group %s is healthy: it is %s with %s, and %s.".formatted(group.groupId(), group.state(),
                 ConsoleText.count(group.members(), "member"),
                 group.lag() == 0 ? withoutLag("has read everything", group.unknownLag())
-                        : "makes progress; " + Wording.waiting(group.lag()))
+                        : "makes progress; " + ObservedGroup.waiting(group.partitions()))
                 + group.unknownLag();
     }
 

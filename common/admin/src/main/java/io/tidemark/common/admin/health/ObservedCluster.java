@@ -1,6 +1,7 @@
 package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.cluster.BrokerPlacements;
+import io.tidemark.common.admin.cluster.HiddenTopics;
 import io.tidemark.common.status.BalancePart;
 import io.tidemark.common.status.SlowDisk;
 import io.tidemark.common.status.SlowDisksPart;
@@ -51,6 +52,16 @@ public record ObservedCluster(String clusterId, List<ObservedNode> nodes, Observ
     public BrokerPlacements placements() {
         return BrokerPlacements
                 .of(nodes.stream().filter(each -> !each.isFenced()).map(ObservedNode::result).toList());
+    }
+
+    /** The topics that {@link #partitions} lacks, since the client may not describe them. */
+    public HiddenTopics hiddenTopics() {
+        return placements().hiddenTopics();
+    }
+
+    /** The number of partitions, including those of hidden topics. */
+    public int partitionCount() {
+        return partitions.size() + hiddenTopics().counts().getPartitions();
     }
 
     /** The worst report about each directory, ordered by node. */

@@ -75,8 +75,9 @@ public final class RackDiagnosis {
                 stopsControllers(rack))).toList();
     }
 
+    /** Returns false while topics are hidden, since any of them may stop. */
     public boolean survivesAnyLoss() {
-        return losses().stream().allMatch(RackLoss::isSurvived);
+        return cluster.hiddenTopics().isEmpty() && losses().stream().allMatch(RackLoss::isSurvived);
     }
 
     /** Returns the voters that are not brokers. Their racks are unknown, so no loss includes them. */
@@ -89,7 +90,8 @@ public final class RackDiagnosis {
         List<String> fatal = losses().stream().filter(each -> !each.isSurvived()).map(RackLoss::text)
                 .toList();
         List<Integer> separate = separateControllers();
-        String survivor = separate.isEmpty() ? "the cluster" : "each partition";
+        String survivor = !cluster.hiddenTopics().isEmpty() ? "each partition that you may describe"
+                : separate.isEmpty() ? "the cluster" : "each partition";
         return racks.size() + ", "
                 + (fatal.isEmpty() ? survivor + " survives the loss of any one"
                         : "the cluster does not survive the loss of " + String.join(" or ", fatal))

@@ -1,20 +1,16 @@
 package io.tidemark.common.admin.plan;
 
 import io.tidemark.common.admin.CommandException;
-import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.balance.BalanceBroker;
 import io.tidemark.common.balance.BalanceInput;
 import io.tidemark.common.balance.BalancePartition;
 import io.tidemark.common.balance.BalancePlan;
-import io.tidemark.common.balance.BalancePlanner;
 import io.tidemark.common.balance.BrokerRole;
-import io.tidemark.common.port.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.common.TopicPartition;
@@ -84,12 +80,5 @@ public final class BalanceInputs {
 
     public static ReassignmentPlan toReassignment(BalancePlan plan) {
         return new ReassignmentPlan(plan.moves().stream().map(PlannedMove::of).toList());
-    }
-
-    /** Plans a balance of all topics and brokers. Blocks for the seconds in which it measures the load. */
-    public static BalancePlan preview(ClusterClient client, Clock clock) throws CommandException {
-        ObservedLayout observed = ObservedLayout.read(client);
-        LoadSample sample = LoadSample.take(client, clock, _ -> OptionalLong.empty(), observed);
-        return BalancePlanner.plan(BalanceInputs.of(observed, sample, Set.of(), Set.of()));
     }
 }

@@ -3,10 +3,12 @@ package io.tidemark.common.admin.plan;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.RepeatableRequest;
+import io.tidemark.common.config.key.BalanceKeys;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -29,6 +31,8 @@ public record CopyThrottle(ClusterClient client) {
     private static final String FOLLOWER_REPLICAS = "follower.replication.throttled.replicas";
 
     private static final String WHOLE_TOPIC = "*";
+    private static final String AUTO_REMOVE = BalanceKeys.REPLICATION_THROTTLE_AUTO_REMOVE.name();
+    private static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
 
     /** The most topics in a request. */
     private static final int MAX_TOPICS = 500;
@@ -45,8 +49,29 @@ public record CopyThrottle(ClusterClient client) {
         sources.forEach((topic, replicas) -> changes.put(topic(topic),
                 List.of(set(LEADER_REPLICAS, replicas.toString()),
                         set(FOLLOWER_REPLICAS, String.valueOf(targets.get(topic))))));
+        // An earlier request would take this throttle away before its moves have begun.
+        if (isAutoRemoveSupported())
+            alter(Map.of(ALL_BROKERS, List.of(delete(AUTO_REMOVE))));
         alterTopics(changes);
         setRate(bytesPerSecond);
+    }
+
+    /**
+     * Leaves it to the controllers to remove the limit after the last move.
+     *
+     * @return false if they cannot, as those of Apache Kafka
+     */
+    public boolean removeAfterLastMove() throws CommandException {
+        if (!isAutoRemoveSupported())
+            return false;
+        alter(Map.of(ALL_BROKERS, List.of(set(AUTO_REMOVE, "true"))));
+        return true;
+    }
+
+    private boolean isAutoRemoveSupported() throws CommandException {
+        Optional<Integer> any = ObservedLayout.running(client).stream().findFirst();
+        return any.isPresent()
+                && client.config(ConfigResource.Type.BROKER, any.get().toString()).get(AUTO_REMOVE) != null;
     }
 
     /** Changes the rate, in bytes per second and broker. */
@@ -62,7 +87,7 @@ public record CopyThrottle(ClusterClient client) {
 
     /** Removes the limit from all topics. */
     public void remove() throws CommandException {
-        remove(client.topicNames(false));
+        remove(client.topicNames(true));
     }
 
     /** Removes the limit from some topics, and the rate. */
@@ -92,8 +117,7 @@ public record CopyThrottle(ClusterClient client) {
                 .gather(Gatherers.windowFixed(MAX_TOPICS)).toList()) {
             Map<ConfigResource, Collection<AlterConfigOp>> request = new HashMap<>(changes);
             request.keySet().retainAll(part);
-            RepeatableRequest
-                    .await(() -> client.await(client.admin().incrementalAlterConfigs(request).all()));
+            alter(request);
         }
     }
 
@@ -102,6 +126,10 @@ public record CopyThrottle(ClusterClient client) {
         Map<ConfigResource, Collection<AlterConfigOp>> request = new HashMap<>();
         for (int id : ObservedLayout.running(client))
             request.put(new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id)), changes);
+        alter(request);
+    }
+
+    private void alter(Map<ConfigResource, Collection<AlterConfigOp>> request) throws CommandException {
         RepeatableRequest.await(() -> client.await(client.admin().incrementalAlterConfigs(request).all()));
     }
 

@@ -3,11 +3,14 @@ package io.tidemark.common.admin.plan;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.BrokerPlacements;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.HiddenTopics;
+import io.tidemark.common.admin.text.ConsoleText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
@@ -55,8 +58,33 @@ public record ObservedLayout(ReplicaLayout layout, Collection<Node> nodes, List<
                 registered, List.copyOf(topics), storage, reassignments, placements);
     }
 
+    public HiddenTopics hiddenTopics() {
+        return placements.hiddenTopics();
+    }
+
+    /** Fails if the client may not describe all topics, since a plan for the others would even out nothing. */
+    public void requireAllTopics() throws CommandException {
+        Optional<String> objection = hiddenTopics().objectionToPlan();
+        if (objection.isPresent())
+            throw new CommandException(objection.get());
+    }
+
+    /** Fails if a broker would keep replicas that no plan of this client can move. */
+    public void requireAllReplicas(Collection<Integer> brokers) throws CommandException {
+        for (int id : brokers) {
+            int hidden = hiddenTopics().on(id).getReplicas();
+            if (hidden > 0)
+                throw new CommandException(
+                        "Broker %d holds %s of topics that you may not describe; drain it as a user who may"
+                                .formatted(id, ConsoleText.count(hidden, "replica")));
+        }
+    }
+
     /** Returns how many of a broker's replicas belong to topics that the client may not describe. */
     public long hiddenReplicas(int broker) {
+        if (!hiddenTopics().isEmpty())
+            return hiddenTopics().on(broker).getReplicas();
+        // Brokers of the previous release do not count hidden topics.
         long visible = topics.stream().flatMap(each -> each.partitions().stream())
                 .flatMap(each -> each.replicas().stream())
                 .filter(each -> each.id() == broker).count();

@@ -58,8 +58,10 @@ public record ReassignmentPlan(List<PlannedMove> moves) {
                 if (!each.replicas().contains(broker))
                     changes.computeIfPresent(broker, (_, change) -> change.with(false, true, each.bytes()));
             }
-            changes.computeIfPresent(each.replicas().getFirst(), (_, change) -> change.withLeaders(1, 0));
-            changes.computeIfPresent(after.getFirst(), (_, change) -> change.withLeaders(0, 1));
+            layout.firstRunning(each.replicas())
+                    .ifPresent(id -> changes.computeIfPresent(id, (_, change) -> change.withLeaders(1, 0)));
+            layout.firstRunning(after)
+                    .ifPresent(id -> changes.computeIfPresent(id, (_, change) -> change.withLeaders(0, 1)));
         }
         return changes.values();
     }
@@ -72,7 +74,7 @@ public record ReassignmentPlan(List<PlannedMove> moves) {
      * @param lost how many it loses
      * @param bytesIn how many bytes are copied to it
      * @param bytesOut how many bytes it can delete
-     * @param leaders of how many partitions it is the preferred leader before
+     * @param leaders of how many partitions it is the first running replica before
      * @param newLeaders the same afterwards
      */
     public record BrokerChange(int broker, int replicas, int gained, int lost, long bytesIn, long bytesOut,
@@ -92,7 +94,7 @@ public record ReassignmentPlan(List<PlannedMove> moves) {
                     leaders, newLeaders);
         }
 
-        /** The same broker as the preferred leader of more partitions. */
+        /** The same broker as the leader of more partitions. */
         BrokerChange withLeaders(int before, int after) {
             return new BrokerChange(broker, replicas, gained, lost, bytesIn, bytesOut, leaders + before,
                     newLeaders + after);

@@ -40,10 +40,13 @@ public record Reassignments(ClusterClient client) {
         alter(partitions.stream().collect(Collectors.toMap(each -> each, _ -> Optional.empty())));
     }
 
-    /** Removes the throttle, unless a reassignment still needs it. */
-    public void removeUnusedThrottle() throws CommandException {
+    /** Removes the throttle now, or after the last move if some still need it. */
+    public void releaseThrottle() throws CommandException {
+        CopyThrottle throttle = new CopyThrottle(client);
         if (all().isEmpty())
-            new CopyThrottle(client).remove();
+            throttle.remove();
+        else
+            throttle.removeAfterLastMove();
     }
 
     private void alter(Map<TopicPartition, Optional<NewPartitionReassignment>> targets)

@@ -8,6 +8,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -86,5 +88,11 @@ public final class ReplicaLayout {
             if (!known.contains(topic))
                 throw client.missingTopic(topic);
         }
+    }
+
+    /** Returns the replica that leads as long as all running ones are in sync. */
+    Optional<Integer> firstRunning(List<Integer> replicas) {
+        return replicas.stream().map(this::broker).filter(Objects::nonNull).filter(LayoutBroker::isRunning)
+                .map(LayoutBroker::id).findFirst();
     }
 }

@@ -2,7 +2,7 @@ package io.tidemark.common.config.key;
 
 import java.util.List;
 
-/** The keys of the automatic balance. They count for the whole cluster, since the active controller uses them. */
+/** The keys of the automatic balance and of moves. They count for the whole cluster: the controllers use them. */
 public final class BalanceKeys {
     static final KeyTable TABLE = KeyTable.ofNode("Automatic balance");
 
@@ -25,6 +25,12 @@ public final class BalanceKeys {
             .matching("ids of brokers (with commas between)", BalanceKeys::areIds).dynamic().served().own()
             .doc("Brokers that are about to be removed. While the automatic balance is on, they are cordoned,"
                     + " and it moves everything away from them.");
+
+    public static final ConfigKey<Boolean> REPLICATION_THROTTLE_AUTO_REMOVE = TABLE
+            .flag("replication.throttle.auto.remove", false).dynamic().served().own()
+            .doc("Whether the controllers remove the throttle of reassignments, and then this key, once no"
+                    + " partition is being moved. Commands set it when they leave moves running. It has no"
+                    + " effect in a file.");
 
     private BalanceKeys() {}
 

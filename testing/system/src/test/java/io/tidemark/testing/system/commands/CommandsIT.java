@@ -59,7 +59,7 @@ class CommandsIT {
         assertThat(
                 runOk("", "topics", "create", "made", "--partitions", "2", "--config", "retention.ms=5000"))
                 .isEqualTo("Created 'made': 2 partitions, 1 replica of each\n");
-        assertThat(runOk("", "topics", "list")).containsPattern("(?m)^made +2 +1 +0$")
+        assertThat(runOk("", "topics", "list")).containsPattern("(?m)^made +2 +1 +0\\b")
                 .contains("all in sync");
         assertThat(runOk("", "topics", "list", "--json")).contains(
                 "{\"topic\":\"made\",\"partitions\":2,\"replicas\":1,\"underReplicated\":0,");

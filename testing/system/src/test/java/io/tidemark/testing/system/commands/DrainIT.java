@@ -138,9 +138,11 @@ class DrainIT {
         assertThat(run(0, "brokers list")).doesNotContain("CORDONED");
 
         restrict(ResourceType.CLUSTER, "kafka-cluster", AclOperation.ALTER_CONFIGS);
+        await("brokers drain 2", "may not AlterConfigs");
         restrict(ResourceType.TOPIC, "orders", AclOperation.DESCRIBE);
         await("brokers can-stop 2 --accept-downtime", "may not describe");
-        assertThat(run(0, "brokers drain 2")).contains("may not AlterConfigs", "keeps the replicas");
+        assertThat(run(1, "brokers drain 2")).contains("1 replica of topics that you may not describe")
+                .doesNotContain("unregister");
         assertThat(run(1, "brokers unregister 2")).contains("may not describe");
         await("brokers can-remove 2", "holds 1 replica");
     }

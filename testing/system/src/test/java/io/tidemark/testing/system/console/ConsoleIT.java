@@ -33,6 +33,9 @@ class ConsoleIT {
     class OfGroups extends GroupPageCases {}
 
     @Nested
+    class OfHiddenState extends HiddenStateCases {}
+
+    @Nested
     class OfAllRoutes extends EveryRouteCases {}
 
     @Nested

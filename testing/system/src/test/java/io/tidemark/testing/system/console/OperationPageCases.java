@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.cli.cluster.ConnectionOptions;
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.plan.CopyThrottle;
 import io.tidemark.common.admin.plan.PlannedMove;
@@ -12,6 +13,7 @@ import io.tidemark.common.admin.registry.RestJson;
 import io.tidemark.testing.cluster.CreatedTopics;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -68,28 +70,38 @@ class OperationPageCases extends PageCases {
 
     @Test
     void aMoveShowsItsProgressAndIsCancelled() throws Exception {
-        cluster.admin.createTopics(List.of(
-                new NewTopic("moving", Map.of(0, List.of(1))).configs(Map.of("min.insync.replicas", "1"))))
-                .all().get();
-        cluster.produce("moving", Collections.nCopies(8, "x".repeat(900_000)).toArray(String[]::new));
-        try (ClusterClient client = ConnectionOptions.of(null, null)
-                .connect(cluster.settings(ConsoleCluster.ADMIN).entrySet().stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().toString())))) {
-            List<PlannedMove> moves = List
-                    .of(new PlannedMove(new TopicPartition("moving", 0), List.of(1), List.of(2), 0));
+        List<PlannedMove> moves = new ArrayList<>();
+        for (String topic : List.of("moving", "remaining")) {
+            cluster.admin.createTopics(List.of(
+                    new NewTopic(topic, Map.of(0, List.of(1))).configs(Map.of("min.insync.replicas", "1"))))
+                    .all().get();
+            cluster.produce(topic, Collections.nCopies(8, "x".repeat(900_000)).toArray(String[]::new));
+            moves.add(new PlannedMove(new TopicPartition(topic, 0), List.of(1), List.of(2), 0));
+        }
+        try (ClusterClient client = connect()) {
             new CopyThrottle(client).set(moves, 1_000);
             new Reassignments(client).start(moves);
         }
 
-        browser.open("reassignments").await("1 partition to go");
+        browser.open("reassignments").await("2 partitions to go");
         // The form of a preview from before this move names no partition.
         assertThat(cluster
                 .call(ConsoleCluster.ADMIN, "POST", "reassignments-cancel?topic=moving", "confirm=moving")
                 .statusCode()).isEqualTo(303);
-        browser.open("reassignments").await("1 partition to go").clickInRow("moving", "Cancel")
-                .confirm("moving").click("Cancel moves").await("No moves");
+        browser.open("reassignments").await("2 partitions to go").clickInRow("moving", "Cancel")
+                .confirm("moving").click("Cancel moves").await("1 partition to go");
+        // The other move ends with no command or page to watch it.
+        try (ClusterClient client = connect()) {
+            new CopyThrottle(client).setRate(1_000_000_000);
+        }
+        browser.await("No moves");
         browser.open("topic-configs?name=moving").reloadUntil("leader.replication.throttled.replicas Default")
                 .click("Partitions").await("0 1 Leader 0 8 8");
+    }
+
+    private ClusterClient connect() throws CommandException {
+        return ConnectionOptions.of(null, null).connect(cluster.settings(ConsoleCluster.ADMIN).entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().toString())));
     }
 
     @Test

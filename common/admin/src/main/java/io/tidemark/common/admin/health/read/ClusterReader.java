@@ -2,6 +2,7 @@ package io.tidemark.common.admin.health.read;
 
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.cluster.HiddenTopics;
 import io.tidemark.common.admin.cluster.NodeStatusResult;
 import io.tidemark.common.admin.cluster.NodeStatusResult.NotAnswered;
 import io.tidemark.common.admin.health.ObservedCluster;
@@ -114,10 +115,9 @@ public final class ClusterReader {
     }
 
     private static NodeStatusRequest request(@Nullable Collection<String> topics) {
-        NodeStatusRequest.Builder request = NodeStatusRequest.newBuilder().setIncludeCluster(true);
         if (topics != null)
-            return request.addAllTopics(topics).build();
-        return request
+            return NodeStatusRequest.newBuilder().setIncludeCluster(true).addAllTopics(topics).build();
+        return HiddenTopics.request(true).setIncludeCluster(true)
                 .setMirror(MirrorRequest.newBuilder().setDescribe(MirrorTopicFilter.getDefaultInstance()))
                 .setBackup(BackupRequest.newBuilder().setStatus(true))
                 .build();

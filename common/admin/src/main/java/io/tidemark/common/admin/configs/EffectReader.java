@@ -11,6 +11,7 @@ import io.tidemark.common.admin.text.Wording;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.TieringKeys;
+import io.tidemark.common.config.key.TopicKeys;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -97,17 +98,22 @@ final class EffectReader {
     // ---- settings
 
     private void compareTopic() throws CommandException {
-        SettingLayers before = withClusterDefaults(layers(resource));
+        SettingLayers described = layers(resource);
+        SettingLayers before = unset.isEmpty() && !described.get(TopicKeys.REMOTE_STORAGE_ENABLE) ? described
+                : withBrokerKeys(described);
         SettingLayers after = before.with(ConfigSource.DYNAMIC_TOPIC_CONFIG, set, unset);
         noteTransitions(before, after);
+        if (after.find(TopicKeys.RETENTION_MS).isEmpty())
+            throw new CommandException("reading the default needs DescribeConfigs on the cluster");
         noteReductions(resource.name(), before, after);
     }
 
-    /** Adds what a topic's description leaves out. A user who may not read it gets the defaults. */
-    private SettingLayers withClusterDefaults(SettingLayers topic) throws CommandException {
+    /** Adds what a topic's description leaves out, if the user may read it. */
+    private SettingLayers withBrokerKeys(SettingLayers topic) throws CommandException {
         Map<String, Map<ConfigSource, String>> all = new HashMap<>();
         try {
-            all.putAll(layers(new ConfigResource(ConfigResource.Type.BROKER, "")).byKey());
+            for (Node broker : cluster.brokers().stream().limit(1).toList())
+                all.putAll(layers(broker).byKey());
         } catch (CommandException e) {
             if (!(e.getCause() instanceof AuthorizationException))
                 throw e;
@@ -123,7 +129,7 @@ final class EffectReader {
         Map<Node, BrokerChange> changes = new LinkedHashMap<>();
         for (Node broker : cluster.brokers()) {
             if (resource.isDefault() || resource.name().equals(broker.idString())) {
-                SettingLayers before = layers(new ConfigResource(ConfigResource.Type.BROKER, broker.idString()));
+                SettingLayers before = layers(broker);
                 changes.put(broker, new BrokerChange(before, before.with(level, set, unset)));
             }
         }
@@ -173,6 +179,10 @@ final class EffectReader {
                 .flatMap(each -> each.replicaInfos().entrySet().stream())
                 .filter(each -> each.getValue().size() > 0).map(each -> each.getKey().topic())
                 .anyMatch(each -> !visible.contains(each) && !Topic.isInternal(each));
+    }
+
+    private SettingLayers layers(Node broker) throws CommandException {
+        return layers(new ConfigResource(ConfigResource.Type.BROKER, broker.idString()));
     }
 
     private SettingLayers layers(ConfigResource of) throws CommandException {

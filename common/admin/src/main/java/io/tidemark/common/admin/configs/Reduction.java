@@ -1,12 +1,10 @@
 package io.tidemark.common.admin.configs;
 
 import io.tidemark.common.config.key.ConfigKey;
-import io.tidemark.common.config.key.LogKeys;
 import io.tidemark.common.config.key.TieringKeys;
 import io.tidemark.common.config.key.TopicKeys;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -99,10 +97,8 @@ sealed interface Reduction {
         return has(policy, layers) ? limit(layers, key) : NO_LIMIT;
     }
 
-    /** Only {@code retention.ms} has no fixed default, and a cluster may not report it. */
     private static long limit(SettingLayers layers, ConfigKey<Long> key) {
-        long limit = layers.find(key)
-                .orElseGet(() -> TimeUnit.HOURS.toMillis(layers.get(LogKeys.LOG_RETENTION_HOURS)));
+        long limit = layers.get(key);
         return limit >= 0 ? limit : NO_LIMIT;
     }
 

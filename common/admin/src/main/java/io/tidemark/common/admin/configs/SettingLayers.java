@@ -3,6 +3,7 @@ package io.tidemark.common.admin.configs;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DefaultValue;
 import io.tidemark.common.config.key.DynamicConfigKeys;
+import io.tidemark.common.config.key.LogKeys;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.config.key.Unit;
 import java.util.Collection;
@@ -34,11 +35,17 @@ record SettingLayers(Map<String, Map<ConfigSource, String>> byKey) {
                     .forEach(each -> levels.putIfAbsent(each.source(), inMs(each.name(), each.value())));
             byKey.put(entry.name(), levels);
         }
+        // A broker reports no value for its retention in milliseconds if only minutes or hours are set.
+        Stream.of(LogKeys.LOG_RETENTION_MINUTES.name(), LogKeys.LOG_RETENTION_HOURS.name()).map(config::get)
+                .filter(each -> each != null && each.value() != null).findFirst()
+                .ifPresent(each -> byKey
+                        .computeIfAbsent(LogKeys.LOG_RETENTION_MS.name(), _ -> new EnumMap<>(ConfigSource.class))
+                        .put(ConfigSource.DEFAULT_CONFIG, inMs(each.name(), each.value())));
         return new SettingLayers(byKey);
     }
 
     /** A broker's file may give the retention in hours or minutes. */
-    static String inMs(String name, String value) {
+    private static String inMs(String name, String value) {
         Unit unit = DynamicConfigKeys.BROKER.find(name).map(key -> key.type().unit()).orElse(Unit.NONE);
         OptionalLong number = unit.parse(value);
         if ((unit != Unit.HOURS && unit != Unit.MINUTES) || number.orElse(-1) < 0)
@@ -76,7 +83,7 @@ record SettingLayers(Map<String, Map<ConfigSource, String>> byKey) {
                         : Optional.empty());
     }
 
-    /** For a key with a fixed default. */
+    /** For a key that has a fixed default, or is known to be reported. */
     <T> T get(ConfigKey<T> key) {
         return find(key).orElseThrow();
     }

@@ -12,16 +12,20 @@ import io.tidemark.common.admin.configs.Reduction.LocalExpiry;
 import io.tidemark.common.admin.configs.Reduction.RemoteRemoval;
 import io.tidemark.common.admin.configs.Reduction.TombstoneExpiry;
 import io.tidemark.common.admin.configs.Reduction.UncleanElection;
+import io.tidemark.common.config.key.TopicKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 class ReductionTest {
     private static final long WEEK_MS = 604_800_000;
-    private static final SettingLayers DEFAULTS = new SettingLayers(Map.of());
+    private static final SettingLayers DEFAULTS = SettingLayers
+            .of(new Config(List.of(new ConfigEntry("log.retention.hours", "168"))));
 
     private static Map<String, String> values(String settings) {
         return Stream.of(settings.split(" ", -1)).filter(each -> !each.isEmpty()).map(each -> each.split("=", 2))
@@ -60,8 +64,8 @@ class ReductionTest {
         SettingLayers forEver = topic("retention.ms=-1");
         assertThat(Reduction.between(forEver, forEver.with(DYNAMIC_TOPIC_CONFIG, Map.of(), List.of("retention.ms"))))
                 .containsExactly(new Expiry(WEEK_MS, NO_LIMIT));
-        assertThat(SettingLayers.inMs("log.retention.hours", "2")).isEqualTo("7200000");
-        assertThat(SettingLayers.inMs("log.retention.minutes", "-1")).isEqualTo("-1");
+        assertThat(SettingLayers.of(new Config(List.of(new ConfigEntry("log.retention.hours", "2"),
+                new ConfigEntry("log.retention.minutes", "3")))).find(TopicKeys.RETENTION_MS)).contains(180_000L);
     }
 
     @Test

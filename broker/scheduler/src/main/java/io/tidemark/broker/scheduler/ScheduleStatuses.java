@@ -204,7 +204,8 @@ final class ScheduleStatuses {
     private static List<PendingSchedule> select(SchedulerParts parts, SchedulesRequest request,
             Predicate<PendingSchedule> isVisible) {
         if (!request.hasKey())
-            return ScheduleQueue.earliest(queues(parts).toList(), Math.clamp(request.getLimit(), 0, MAX_LISTED), isVisible);
+            return ScheduleQueue.earliest(queues(parts).toList(),
+                    Math.clamp(request.getLimit(), 0, MAX_LISTED), isVisible);
         PendingSchedule found = parts.index().get(ScheduleId.of(request.getKey().asReadOnlyByteBuffer()));
         return found == null ? List.of() : List.of(found);
     }
@@ -219,7 +220,8 @@ final class ScheduleStatuses {
         if (request.getCountedTargetsCount() == 0)
             return listing;
         Map<String, Long> counts = queues(parts).flatMap(ScheduleQueue::stream).collect(
-                Collectors.groupingBy(each -> Objects.requireNonNullElse(each.target, ""), Collectors.counting()));
+                Collectors.groupingBy(each -> Objects.requireNonNullElse(each.target, ""),
+                        Collectors.counting()));
         return listing.toBuilder().addAllPendingByTarget(
                 request.getCountedTargetsList().stream().map(each -> counts.getOrDefault(each, 0L)).toList())
                 .build();

@@ -153,7 +153,8 @@ final class RecordCursor {
         boolean keepsDecodable = request.getKeepsDecodable();
         ScanMatch.Builder match = ScanMatch.newBuilder().setOffset(offset).setKeySize(key.length())
                 .setValueSize(value.length()).setTimestamp(timestamp());
-        key.copy(keepsDecodable && isDecodable(key, KEY_SCHEMA) ? key.length() : most).ifPresent(match::setKey);
+        key.copy(keepsDecodable && isDecodable(key, KEY_SCHEMA) ? key.length() : most)
+                .ifPresent(match::setKey);
         value.copy(keepsDecodable && isDecodable(value, VALUE_SCHEMA) ? value.length() : most)
                 .ifPresent(match::setValue);
         List<Integer> essential = isPreview ? ESSENTIAL_HEADERS.stream().map(this::lastHeader).toList()

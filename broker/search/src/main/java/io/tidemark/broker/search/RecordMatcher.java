@@ -144,7 +144,8 @@ final class RecordMatcher {
             spelling = SoughtText.spelling(ignoresCase);
             this.path = path.stream().map(spelling).toList();
             String unquoted = SoughtText.unquoted(text);
-            texts = Stream.of(text, SoughtText.asJsonString(text), unquoted).map(spelling).distinct().toList();
+            texts = Stream.of(text, SoughtText.asJsonString(text), unquoted).map(spelling).distinct()
+                    .toList();
             number = NUMBER.matcher(unquoted).matches() ? new BigDecimal(unquoted) : null;
         }
 

@@ -139,7 +139,8 @@ public final class SearchService implements BrokerService {
     }
 
     static Read await(CompletableFuture<Read> read) {
-        return read.completeOnTimeout(new Refused(Errors.REQUEST_TIMED_OUT), SHARD_TIMEOUT_S, TimeUnit.SECONDS)
+        return read
+                .completeOnTimeout(new Refused(Errors.REQUEST_TIMED_OUT), SHARD_TIMEOUT_S, TimeUnit.SECONDS)
                 .join();
     }
 

@@ -56,9 +56,11 @@ final class ShownJson {
         StringBuilder characters = new StringBuilder();
         int at = start;
         for (; isNumericEscape(json, at); at += ESCAPE_BYTES)
-            characters.append((char) HexFormat.fromHexDigits(new String(json, at + 2, ESCAPE_BYTES - 2, US_ASCII)));
+            characters.append(
+                    (char) HexFormat.fromHexDigits(new String(json, at + 2, ESCAPE_BYTES - 2, US_ASCII)));
         if (at > start) {
-            plain.writeBytes(new String(JsonStringEncoder.getInstance().quoteAsString(characters)).getBytes(UTF_8));
+            plain.writeBytes(
+                    new String(JsonStringEncoder.getInstance().quoteAsString(characters)).getBytes(UTF_8));
             return at;
         }
         int end = Math.min(json.length, start + 2);
@@ -69,6 +71,7 @@ final class ShownJson {
 
     private static boolean isNumericEscape(byte[] json, int at) {
         return at + ESCAPE_BYTES <= json.length && json[at] == '\\' && json[at + 1] == 'u'
-                && IntStream.range(at + 2, at + ESCAPE_BYTES).allMatch(each -> HexFormat.isHexDigit(json[each]));
+                && IntStream.range(at + 2, at + ESCAPE_BYTES)
+                        .allMatch(each -> HexFormat.isHexDigit(json[each]));
     }
 }

@@ -51,7 +51,8 @@ final class SoughtText {
         unescaped = isReadable && !plain.equals(text)
                 ? BytePattern.of(ByteString.copyFromUtf8(plain), ignoresCase)
                 : null;
-        binary = TypedText.asHex(text).map(each -> BytePattern.of(ByteString.copyFrom(each), false)).orElse(null);
+        binary = TypedText.asHex(text).map(each -> BytePattern.of(ByteString.copyFrom(each), false))
+                .orElse(null);
         wholeJson = JsonKeys.spell(typed.asReadOnlyByteBuffer())
                 .filter(each -> !isBinary && FieldSlice.of(each).opensJson())
                 .map(each -> BytePattern.of(ByteString.copyFrom(each), ignoresCase)).orElse(null);
@@ -90,7 +91,8 @@ final class SoughtText {
         return literal.isAllOf(field) || (unescaped != null && unescaped.isAllOf(field))
                 || (binary != null && binary.isAllOf(field) && !field.isReadable())
                 || (wholeJson != null && field.opensJson()
-                        && JsonKeys.spell(field.buffer()).map(FieldSlice::of).filter(wholeJson::isAllOf).isPresent());
+                        && JsonKeys.spell(field.buffer()).map(FieldSlice::of).filter(wholeJson::isAllOf)
+                                .isPresent());
     }
 
     /** Two digits alone are no hex here: one byte occurs in nearly all binary data. */

@@ -233,7 +233,8 @@ class ScanStepTest {
             "name": "Doe, Jane" | {"name":"Doe,Jane"} | false
             """)
     void jsonIsFoundAsThePageOfItsRecordShowsIt(String typed, String stored, boolean isFound) {
-        append(CompressionType.NONE, new SimpleRecord(null, bytes(stored)), new SimpleRecord(bytes(stored), null),
+        append(CompressionType.NONE, new SimpleRecord(null, bytes(stored)),
+                new SimpleRecord(bytes(stored), null),
                 new SimpleRecord(0, (byte[]) null, null, new Header[] {new RecordHeader("h", bytes(stored))}),
                 new SimpleRecord(null, encoded(stored)));
 
@@ -244,11 +245,13 @@ class ScanStepTest {
 
     @Test
     void aHeaderInJsonAndAFieldInQuotesAreFoundAsTheyAreShown() {
-        append(CompressionType.NONE, new SimpleRecord(0, null, bytes("{\"to\":\"ann\",\"n\":12.50,\"v\":\"1.10\"}"),
-                new Header[] {new RecordHeader("h", bytes("[\"K\\u00f6ln\"]"))}));
+        append(CompressionType.NONE,
+                new SimpleRecord(0, null, bytes("{\"to\":\"ann\",\"n\":12.50,\"v\":\"1.10\"}"),
+                        new Header[] {new RecordHeader("h", bytes("[\"K\\u00f6ln\"]"))}));
 
         assertThat(matches(ScanFilter.newBuilder().setHeader(ScanHeader.newBuilder()
-                .setName(ByteString.copyFromUtf8("h")).setValue(ByteString.copyFromUtf8("[ \"Köln\" ]"))))).hasSize(1);
+                .setName(ByteString.copyFromUtf8("h")).setValue(ByteString.copyFromUtf8("[ \"Köln\" ]")))))
+                .hasSize(1);
         assertThat(matches(ScanFilter.newBuilder().addFieldPath("to").setFieldValue("\"ann\""))).hasSize(1);
         assertThat(matches(ScanFilter.newBuilder().addFieldPath("n").setFieldValue("\"12.5\""))).hasSize(1);
         assertThat(matches(ScanFilter.newBuilder().addFieldPath("v").setFieldValue("1.1"))).isEmpty();
@@ -259,11 +262,14 @@ class ScanStepTest {
         Header[] tagged = IntStream.range(0, 30)
                 .mapToObj(i -> new RecordHeader(i == 29 ? SchemaIdFormat.VALUE_HEADER : "h", bytes("guid")))
                 .toArray(Header[]::new);
-        append(CompressionType.NONE, new SimpleRecord(new byte[9_000]), new SimpleRecord(bytes("x".repeat(9_000))),
-                new SimpleRecord(new byte[200_000]), new SimpleRecord(0, null, bytes("x".repeat(9_000)), tagged));
+        append(CompressionType.NONE, new SimpleRecord(new byte[9_000]),
+                new SimpleRecord(bytes("x".repeat(9_000))),
+                new SimpleRecord(new byte[200_000]),
+                new SimpleRecord(0, null, bytes("x".repeat(9_000)), tagged));
 
         List<ScanMatch> listed = step(
-                ScanRequest.newBuilder().setPreviewBytes(100).setKeepsDecodable(true).setMaxMatchesPerRange(9),
+                ScanRequest.newBuilder().setPreviewBytes(100).setKeepsDecodable(true)
+                        .setMaxMatchesPerRange(9),
                 this::read, 0, end).getMatchesList();
 
         assertThat(listed).map(each -> each.getValue().size()).containsExactly(9_000, 100, 100, 9_000);
@@ -274,7 +280,8 @@ class ScanStepTest {
     @Test
     void aStrayTimestampDoesNotMoveTheHorizonOn() {
         append(CompressionType.NONE, IntStream.range(0, 100)
-                .mapToObj(i -> new SimpleRecord(i == 0 ? 5 : 1_000 + i, bytes("v"))).toArray(SimpleRecord[]::new));
+                .mapToObj(i -> new SimpleRecord(i == 0 ? 5 : 1_000 + i, bytes("v")))
+                .toArray(SimpleRecord[]::new));
         ScanRequest.Builder request = ScanRequest.newBuilder().setFilter(BY_KEY);
 
         assertThat(step(request, this::read, 1, end).getHorizonMs()).isEqualTo(1_001);

@@ -35,7 +35,8 @@ class SearchServiceTest {
             broker.sendAndReceive(ApiKeys.PRODUCE, 9, produce);
             broker.evict(TOPIC);
             ScanStep.Source source = SearchService.source(broker.host,
-                    Objects.requireNonNull(broker.images.get().topics().topic(TOPIC)), true, SearchService::await);
+                    Objects.requireNonNull(broker.images.get().topics().topic(TOPIC)), true,
+                    SearchService::await);
 
             assertThat(step(source, 1 << 20).getObstacle()).isEqualTo("its disk is busy");
 

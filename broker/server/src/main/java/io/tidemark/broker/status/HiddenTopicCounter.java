@@ -41,7 +41,8 @@ public final class HiddenTopicCounter {
             return none;
         HiddenTopicCounter counter = new HiddenTopicCounter();
         for (TopicImage topic : visible.topics().all()) {
-            if ((none.getWithInternal() || !Topic.isInternal(topic.name())) && !visible.mayDescribe(topic.name()))
+            if ((none.getWithInternal() || !Topic.isInternal(topic.name()))
+                    && !visible.mayDescribe(topic.name()))
                 counter.add(topic);
         }
         counter.brokers.values().forEach(counter.counts::addBrokers);

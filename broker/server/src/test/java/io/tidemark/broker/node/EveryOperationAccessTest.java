@@ -226,7 +226,8 @@ class EveryOperationAccessTest {
     }
 
     private int hiddenTopics(AccessRight... rights) {
-        StatusParts response = ask(NodeCall.COUNT_HIDDEN_TOPICS.request(HiddenTopicsRequest.getDefaultInstance()),
+        StatusParts response = ask(
+                NodeCall.COUNT_HIDDEN_TOPICS.request(HiddenTopicsRequest.getDefaultInstance()),
                 rights);
         return NodeCall.COUNT_HIDDEN_TOPICS.resultIn(response.get(CallPart.class)).orElseThrow().getTopics();
     }

@@ -40,7 +40,8 @@ class SearchInClusterTest {
     /** A record begins with its number, so this byte occurs in one of 256 records, and in 256 that are adjacent. */
     private static final byte SOUGHT = 1;
     private static final ScanRequest QUERY = ScanRequest.newBuilder().setTopic("t").setFilter(
-            ScanFilter.newBuilder().setText(ByteString.copyFrom(new byte[] {SOUGHT})).setTextIsBinary(true)).build();
+            ScanFilter.newBuilder().setText(ByteString.copyFrom(new byte[] {SOUGHT})).setTextIsBinary(true))
+            .build();
 
     private int faults;
 
@@ -82,7 +83,8 @@ class SearchInClusterTest {
         ClusterWorld world = new ClusterWorld(clusterOf(seed), new SimulatedScheduler(seed), records, null);
         world.run();
         SimulatedSearchLeaders leaders = new SimulatedSearchLeaders(world);
-        SearchCursor start = new SearchCursor(world.partitions.getFirst().id().topicId(), records.newestFirst, 0);
+        SearchCursor start = new SearchCursor(world.partitions.getFirst().id().topicId(), records.newestFirst,
+                0);
         List<String> notes = new ArrayList<>();
         List<ConsumerRecord<byte[], byte[]>> listed = new ArrayList<>();
         List<SearchCursor> pages = new ArrayList<>(List.of(start));
@@ -108,7 +110,8 @@ class SearchInClusterTest {
 
     private static ClusterSeed clusterOf(long seed) {
         ClusterSeed usual = ClusterSeed.of(seed, 3);
-        return new ClusterSeed(seed, 3, PARTITIONS, 3, 2, true, usual.shards(), 500, usual.ioDelayMs(), usual.lagMs(),
+        return new ClusterSeed(seed, 3, PARTITIONS, 3, 2, true, usual.shards(), 500, usual.ioDelayMs(),
+                usual.lagMs(),
                 usual.latency(), usual.lostOneIn(), usual.doubledOneIn(), OptionalInt.empty(), 0);
     }
 

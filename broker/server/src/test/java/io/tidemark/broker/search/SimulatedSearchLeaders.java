@@ -72,7 +72,8 @@ final class SimulatedSearchLeaders implements SearchLeaders {
     @Override
     public Map<Node, ScanResponse> scan(Map<Node, ScanRequest> requests) {
         Map<Node, ScanResponse> responses = new HashMap<>();
-        requests.forEach((leader, request) -> responses.put(leader, scan(world.broker(leader.id()), request)));
+        requests.forEach(
+                (leader, request) -> responses.put(leader, scan(world.broker(leader.id()), request)));
         return responses;
     }
 
@@ -88,7 +89,8 @@ final class SimulatedSearchLeaders implements SearchLeaders {
             if (random.oneIn(FAULT_ONE_IN) && world.hasConverged())
                 stop(process);
             return replicas.read(partition, offset);
-        }, new RecordMatcher(request.getFilter(), new WithoutSchemas()), world.scheduler.clock(), 1 << 20).run();
+        }, new RecordMatcher(request.getFilter(), new WithoutSchemas()), world.scheduler.clock(), 1 << 20)
+                .run();
         return process.equals(broker.incarnation()) ? response : silence;
     }
 

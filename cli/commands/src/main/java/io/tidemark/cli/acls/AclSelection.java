@@ -77,7 +77,8 @@ final class AclSelection {
     private AclBinding checked(String user, ResourcePattern pattern, AclOperation operation) {
         try {
             return NewAcls.checked(new AclBinding(pattern, new AccessControlEntry(
-                    UserNames.principal(UserNames.parse(user)), host == null ? AclList.EVERY_HOST : host, operation,
+                    UserNames.principal(UserNames.parse(user)), host == null ? AclList.EVERY_HOST : host,
+                    operation,
                     isDenied ? AclPermissionType.DENY : AclPermissionType.ALLOW)));
         } catch (CommandException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);

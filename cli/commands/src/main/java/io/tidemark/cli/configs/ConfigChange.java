@@ -127,7 +127,8 @@ public final class ConfigChange {
     }
 
     private List<String> deleted() {
-        return values.entrySet().stream().filter(each -> each.getValue().isEmpty()).map(Map.Entry::getKey).toList();
+        return values.entrySet().stream().filter(each -> each.getValue().isEmpty()).map(Map.Entry::getKey)
+                .toList();
     }
 
     /**

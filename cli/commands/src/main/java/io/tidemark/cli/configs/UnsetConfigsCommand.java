@@ -28,7 +28,8 @@ final class UnsetConfigsCommand extends ConnectingCommand {
 
     @Override
     public Integer call() throws CommandException {
-        new ConfigChange(resource.toConfigResource(), Map.of(), keys).run(options, dryRun, confirmation, out(),
+        new ConfigChange(resource.toConfigResource(), Map.of(), keys).run(options, dryRun, confirmation,
+                out(),
                 err());
         return 0;
     }

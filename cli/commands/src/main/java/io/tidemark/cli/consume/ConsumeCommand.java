@@ -109,7 +109,8 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
                 RegistryClient registry = decoding.open(options)) {
             List<TopicPartition> partitions = TopicPartitions.read(clusterClient, topic,
                     partition == null ? List.of() : List.of(partition), AclOperation.READ);
-            TopicDeletion deletion = new TopicDeletion(clusterClient, clusterClient.topic(topic, AclOperation.READ));
+            TopicDeletion deletion = new TopicDeletion(clusterClient,
+                    clusterClient.topic(topic, AclOperation.READ));
             LogOffsets offsets = new LogOffsets(clusterClient, isolation);
             boolean hasEnd = untilEnd || until != null;
             if (hasEnd && !spec.commandLine().getParseResult().hasMatchedOption("--isolation"))

@@ -46,7 +46,8 @@ public final class ConsumeLoop {
     }
 
     /** @param isTopicDeleted ends the loop, and prevents further commits; may block */
-    ConsumeLoop(Consumer<byte[], byte[]> consumer, RecordPrinter printer, PrintWriter out, ConsumeLimits limits,
+    ConsumeLoop(Consumer<byte[], byte[]> consumer, RecordPrinter printer, PrintWriter out,
+            ConsumeLimits limits,
             BooleanSupplier isTopicDeleted, Clock clock) {
         this.isTopicDeleted = isTopicDeleted;
         this.consumer = consumer;

@@ -67,7 +67,8 @@ final class ElectPreferredCommand extends ConnectingCommand {
         }
         table.print(out(), "");
         if (outcomes.isEmpty())
-            out().println("All partitions" + partitions.limitation() + " already have their preferred leader");
+            out().println(
+                    "All partitions" + partitions.limitation() + " already have their preferred leader");
     }
 
     private void printJson(List<Outcome> outcomes) {

@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record DescribedGroup(ConsumerGroupDescription group,
         List<PartitionLag> partitions, Map<TopicPartition, Long> starts, @Nullable String unavailable)
-        implements GroupView {
+        implements
+            GroupView {
     /** Adds the offsets to a description. */
     public static DescribedGroup complete(ClusterClient clusterClient, ConsumerGroupDescription group)
             throws CommandException {

@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  */
 record DescribedShareGroup(ShareGroupDescription group, List<SharedPartition> partitions,
         Map<TopicPartition, Long> logStarts, RecordsInFlight inFlight, @Nullable String unavailable)
-        implements GroupView {
+        implements
+            GroupView {
     /**
      * The group's progress in a partition.
      *

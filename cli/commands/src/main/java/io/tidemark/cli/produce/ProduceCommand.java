@@ -95,7 +95,8 @@ public final class ProduceCommand extends ConnectingCommand implements OptionHin
         for (TypedHeader each : typed.stream().map(TypedHeader::parse).toList()) {
             String value = each.value();
             if (value == null)
-                throw usageError("Write --header as KEY=VALUE, not as '" + ConsoleText.sanitize(each.name()) + "'");
+                throw usageError(
+                        "Write --header as KEY=VALUE, not as '" + ConsoleText.sanitize(each.name()) + "'");
             headers.put(each.name(), value);
         }
     }

@@ -118,7 +118,8 @@ final class ProduceRun {
         Failure failure = sender.failure();
         if (failure != null)
             throw new CommandException(lines.describe(failure.line()) + " " + failure.outcome() + ": "
-                    + reason(clusterClient, delays, failure.cause()) + "; " + acknowledged(), failure.cause());
+                    + reason(clusterClient, delays, failure.cause()) + "; " + acknowledged(),
+                    failure.cause());
         placing.report().notes().forEach(err::println);
         if (problem != null)
             throw new CommandException(problem + "; " + acknowledged());

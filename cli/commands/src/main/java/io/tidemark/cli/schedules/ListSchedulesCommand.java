@@ -37,7 +37,8 @@ final class ListSchedulesCommand extends ConnectingCommand {
     private static final int PREVIEW_BYTES = 256;
     private static final int CELL_CHARS = 40;
 
-    private record Listing(ScheduleOverview overview, Map<ScheduleLine, ConsumerRecord<byte[], byte[]>> contents) {}
+    private record Listing(ScheduleOverview overview,
+            Map<ScheduleLine, ConsumerRecord<byte[], byte[]>> contents) {}
 
     private record ScheduleCounts(String topic, long pending, long held, boolean paused,
             Collection<Integer> unansweredPartitions) {}
@@ -68,7 +69,8 @@ final class ListSchedulesCommand extends ConnectingCommand {
             ScheduleClient client = ScheduleClient.open(cluster,
                     topic != null ? topic : ScheduleTopics.only(cluster, "after 'list'"),
                     SystemClock.INSTANCE);
-            ScheduleOverview found = id == null ? client.earliest(limit) : client.withId(idFormat.parse(id, client));
+            ScheduleOverview found = id == null ? client.earliest(limit)
+                    : client.withId(idFormat.parse(id, client));
             return new Listing(found, json ? Map.of() : ScheduleContents.read(cluster,
                     ScanRequest.newBuilder().setTopic(found.topic()).setPreviewBytes(PREVIEW_BYTES).build(),
                     found.earliest()));
@@ -106,7 +108,8 @@ final class ListSchedulesCommand extends ConnectingCommand {
                     overview.unanswered().keySet()));
     }
 
-    private void print(ScheduleOverview overview, Map<ScheduleLine, ConsumerRecord<byte[], byte[]>> contents) {
+    private void print(ScheduleOverview overview,
+            Map<ScheduleLine, ConsumerRecord<byte[], byte[]>> contents) {
         long nowMs = SystemClock.INSTANCE.wallMs();
         Table table = new Table("DUE", "WHEN", "ID", "TARGET", "SIZE", "KEY", "VALUE", "HELD BECAUSE");
         for (ScheduleLine each : overview.earliest()) {
@@ -115,7 +118,8 @@ final class ListSchedulesCommand extends ConnectingCommand {
                     each.dueMs() > nowMs ? "in " + Wording.duration(each.dueMs() - nowMs)
                             : Wording.duration(nowMs - each.dueMs()) + " ago",
                     each.idText(), each.targetText(), DataSize.format(each.valueBytes()),
-                    content == null ? null : cell(content.key()), content == null ? null : cell(content.value()),
+                    content == null ? null : cell(content.key()),
+                    content == null ? null : cell(content.value()),
                     each.heldBecause().orElse(null));
         }
         table.print(out(), "");

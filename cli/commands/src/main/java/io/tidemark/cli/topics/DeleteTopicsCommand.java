@@ -95,15 +95,17 @@ final class DeleteTopicsCommand extends ConnectingCommand {
         }
         out().flush();
         if (!deleted.isEmpty())
-            notes(forecast.only(deleted), schedules.warnings(deleted.stream().map(TopicDescription::name).toList()))
+            notes(forecast.only(deleted),
+                    schedules.warnings(deleted.stream().map(TopicDescription::name).toList()))
                     .forEach(err()::println);
         if (!failures.isEmpty())
             throw failures.getFirst();
     }
 
     private List<String> notes(DeletionForecast forecast, List<String> ofSchedules) {
-        return Stream.of(ofSchedules, purges ? List.<String>of() : forecast.earlyPurges(), forecast.displaced(),
-                purges || forecast.losesAny() ? forecast.remainingCopies() : List.<String>of())
+        return Stream
+                .of(ofSchedules, purges ? List.<String>of() : forecast.earlyPurges(), forecast.displaced(),
+                        purges || forecast.losesAny() ? forecast.remainingCopies() : List.<String>of())
                 .flatMap(List::stream).toList();
     }
 

@@ -94,11 +94,13 @@ final class ListTopicsCommand extends ConnectingCommand {
         Collection<TopicDescription> topics = clusterClient.topics(clusterClient.topicNames(internal));
         TopicLogs logs = TopicLogs.read(clusterClient, topics);
         return topics.stream().sorted(Comparator.comparing(TopicDescription::name))
-                .map(each -> new ListedTopic(TopicSummary.of(each), logs.diskUsage(each).orElse(null))).toList();
+                .map(each -> new ListedTopic(TopicSummary.of(each), logs.diskUsage(each).orElse(null)))
+                .toList();
     }
 
     static void print(List<ListedTopic> topics, HiddenTopics hidden, PrintWriter out) {
-        Table table = new Table("TOPIC", "PARTITIONS", "REPLICAS", "UNDER-REPLICATED", "WITHOUT LEADER", "SIZE");
+        Table table = new Table("TOPIC", "PARTITIONS", "REPLICAS", "UNDER-REPLICATED", "WITHOUT LEADER",
+                "SIZE");
         for (ListedTopic each : topics) {
             TopicSummary topic = each.summary();
             table.row(topic.topic(), topic.partitions(), topic.replicas(), topic.underReplicated(),

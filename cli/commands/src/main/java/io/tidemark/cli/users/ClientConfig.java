@@ -58,7 +58,8 @@ public record ClientConfig(SequencedMap<String, String> settings) {
 
     /** Whether the client can log in with a password. */
     public boolean hasSasl() {
-        return settings.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "").toUpperCase(Locale.ROOT)
+        return settings.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "")
+                .toUpperCase(Locale.ROOT)
                 .startsWith("SASL_");
     }
 

@@ -88,7 +88,8 @@ public final class LoginChecks {
     private void checkTokenValidation(String listener) throws ConfigException {
         JaasLine.optional(config, listener, SaslMechanism.OAUTHBEARER);
         if (!TokenValidators.isUnsecured(config, listener))
-            new LoginFiles(config, listener, disk).checkEndpoint(SecurityKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL);
+            new LoginFiles(config, listener, disk)
+                    .checkEndpoint(SecurityKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL);
     }
 
     private void checkOwnLogin(String listener, SaslMechanism mechanism) throws ConfigException {

@@ -47,8 +47,9 @@ record LoginFiles(DynamicBrokerConfig config, String listener, Disk disk) {
         try (DiskFile opened = disk.open(Path.of(file), Disk.Mode.READ)) {
             opened.read(ByteBuffer.allocate(1), 0);
         } catch (IOException | InvalidPathException e) {
-            throw new ConfigException(List.of("%s names the file %s, which cannot be read: %s.".formatted(setting,
-                    ConfigKey.quote(file), IoReason.of(e))));
+            throw new ConfigException(
+                    List.of("%s names the file %s, which cannot be read: %s.".formatted(setting,
+                            ConfigKey.quote(file), IoReason.of(e))));
         }
     }
 }

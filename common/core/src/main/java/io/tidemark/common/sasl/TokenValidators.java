@@ -61,7 +61,8 @@ final class TokenValidators {
     }
 
     private static Optional<String> handler(DynamicBrokerConfig config, String listener) {
-        return config.file().forMechanism(listener, MECHANISM, SecurityKeys.SASL_SERVER_CALLBACK_HANDLER_CLASS);
+        return config.file().forMechanism(listener, MECHANISM,
+                SecurityKeys.SASL_SERVER_CALLBACK_HANDLER_CLASS);
     }
 
     /** Accepts tokens that an issuer has signed, by Kafka's own validator. */

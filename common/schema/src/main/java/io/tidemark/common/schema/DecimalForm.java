@@ -13,6 +13,7 @@ public enum DecimalForm {
 
     /** Returns a decimal in this form, given its node as a string. */
     public JsonNode of(JsonNode numeral) {
-        return this == STRING ? numeral : JsonNodeFactory.instance.rawValueNode(new RawValue(numeral.asText()));
+        return this == STRING ? numeral
+                : JsonNodeFactory.instance.rawValueNode(new RawValue(numeral.asText()));
     }
 }

@@ -274,7 +274,8 @@ public final class ControllerNode implements AutoCloseable {
         ToolGateway gateway = new ToolGateway(shard(), port, calls, committed);
         shard().execute(() -> pulls.balance(balance));
         observe(pulls, gateway, lifecycle, quorum.registrar(), new BootstrapConfigWriter(config, active),
-                tokenExpiry(config, active), topicPurges(active, clock), throttleRemoval(active), balance);
+                tokenExpiry(config, active), topicPurges(active, clock), throttleRemoval(config, active),
+                balance);
         return gateway;
     }
 
@@ -453,10 +454,10 @@ public final class ControllerNode implements AutoCloseable {
                         : new TopicPurges(clock.agreedMs()));
     }
 
-    private PeriodicSweep throttleRemoval(QuorumController active) {
+    private PeriodicSweep throttleRemoval(NodeConfig config, QuorumController active) {
         ThrottleRemoval.Trigger trigger = new ThrottleRemoval.Trigger();
         return new PeriodicSweep(shard(), active, ThrottleRemoval.INTERVAL_MS,
-                () -> trigger.check(active.committed()));
+                () -> trigger.check(config, active.committed()));
     }
 
     /** Removes expired delegation tokens. */

@@ -43,7 +43,7 @@ record FileCheck(boolean valid, List<Line> keys, List<Default> changedDefaults, 
             Optional<ConfigKey<?>> key = DynamicConfigKeys.BROKER.find(name);
             String verdict = refused.contains(name) || isUnusableStore(entry, file.problems()) ? "refused"
                     : file.ignored().contains(name) ? "ignored"
-                    : key.map(ConfigKey::status).map(Status::label).orElse("passed on");
+                            : key.map(ConfigKey::status).map(Status::label).orElse("passed on");
             return new Line(name,
                     key.filter(each -> !each.isSecret()).isPresent() ? entry.getValue() : Secret.HIDDEN,
                     verdict);

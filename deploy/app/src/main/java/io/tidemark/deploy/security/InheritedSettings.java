@@ -52,7 +52,8 @@ record InheritedSettings(List<Map<String, String>> files) {
     /** Returns what the operator should know about a generated file. Names no values, since they may be secret. */
     List<String> notes(String generated) {
         Map<String, String> own = generated.lines().filter(line -> line.contains("=")).collect(Collectors
-                .toMap(InheritedSettings::keyOf, line -> line.substring(line.indexOf('=') + 1), (_, last) -> last));
+                .toMap(InheritedSettings::keyOf, line -> line.substring(line.indexOf('=') + 1),
+                        (_, last) -> last));
         List<String> copied = new ArrayList<>();
         List<String> disputed = new ArrayList<>();
         List<String> toReview = new ArrayList<>();
@@ -70,7 +71,8 @@ record InheritedSettings(List<Map<String, String>> files) {
         if (!listenerNames(Stream.of(own)).containsAll(listenerNames(files.stream())))
             toReview.add(ListenerKeys.LISTENERS.name());
         return Stream.of(note("Copied from the other nodes' files", copied),
-                note("The other nodes' files disagree, so only a value of most of them was copied; check", disputed),
+                note("The other nodes' files disagree, so only a value of most of them was copied; check",
+                        disputed),
                 note("Not copied, since each node has its own; compare with the other nodes", toReview))
                 .flatMap(Optional::stream).toList();
     }
@@ -82,7 +84,8 @@ record InheritedSettings(List<Map<String, String>> files) {
     }
 
     private static Set<String> listenerNames(Stream<Map<String, String>> files) {
-        return files.flatMap(each -> Stream.of(each.getOrDefault(ListenerKeys.LISTENERS.name(), "").split(",")))
+        return files
+                .flatMap(each -> Stream.of(each.getOrDefault(ListenerKeys.LISTENERS.name(), "").split(",")))
                 .map(each -> each.replaceFirst(":.*", "").strip())
                 .filter(name -> !name.isEmpty() && !name.equals(CONTROLLER)).collect(Collectors.toSet());
     }
@@ -98,7 +101,8 @@ record InheritedSettings(List<Map<String, String>> files) {
     /** Returns the value that more than half of the files have. */
     private Optional<String> usual(String key) {
         List<String> values = files.stream().flatMap(each -> Stream.ofNullable(each.get(key))).toList();
-        return values.stream().filter(value -> Collections.frequency(values, value) > files.size() / 2).findFirst();
+        return values.stream().filter(value -> Collections.frequency(values, value) > files.size() / 2)
+                .findFirst();
     }
 
     private boolean isUnanimous(String key) {

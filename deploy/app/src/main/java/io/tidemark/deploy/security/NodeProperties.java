@@ -36,7 +36,8 @@ record NodeProperties(QuorumLine quorum, String firstUsers, int nodeCount) {
     private String replicas() {
         return nodeCount >= REPLICAS ? """
                 default.replication.factor=3
-                min.insync.replicas=2""" : "# By default, a new topic gets a replica on each broker, up to three.";
+                min.insync.replicas=2"""
+                : "# By default, a new topic gets a replica on each broker, up to three.";
     }
 
     private String listeners(PlannedNode node, boolean isController) {

@@ -111,13 +111,15 @@ class FileCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ssl.keystore.location,absent", "ssl.truststore.location,absent", "ssl.keystore.location,security",
+    @CsvSource({"ssl.keystore.location,absent", "ssl.truststore.location,absent",
+        "ssl.keystore.location,security",
         "ssl.keystore.location,security/ca.pem", "listener.name.clients.ssl.truststore.location,absent",
         "listener.name.controller.ssl.keystore.location,absent"})
     void aStoreThatAStartCannotLoadIsRefused(String key, String file) throws Exception {
         assertThat(run(secured() + key + "=" + directory.resolve(file), "node", "--check")).isOne();
 
-        assertThat(output.toString().replaceAll(" +", " ")).contains(key + " refused", "Failed to load the keys");
+        assertThat(output.toString().replaceAll(" +", " ")).contains(key + " refused",
+                "Failed to load the keys");
     }
 
     @Test

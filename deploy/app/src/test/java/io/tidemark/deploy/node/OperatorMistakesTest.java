@@ -53,7 +53,8 @@ class OperatorMistakesTest {
             port = one.getLocalPort();
             controllerPort = two.getLocalPort();
         }
-        clientFile = Files.writeString(root.resolve("client.properties"), "bootstrap.servers=127.0.0.1:" + port + " \n");
+        clientFile = Files.writeString(root.resolve("client.properties"),
+                "bootstrap.servers=127.0.0.1:" + port + " \n");
         Path file = Files.writeString(root.resolve("server.properties"), """
                 controller.quorum.voters=1@127.0.0.1:%2$d
                 listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
@@ -77,7 +78,8 @@ class OperatorMistakesTest {
     @ParameterizedTest
     @CsvSource({"acls|add|-o|Read|-t|a|-u|user:carl,matches no client",
         "acls|add|-o|Read|-t|a|-u|carl|--host|localhost,host matches no client",
-        "acls|add|-o|Read|-t|a*|-u|carl,matches no topic", "acls|add|-o|Read|-t|*|--prefixed|-u|carl,no wildcard",
+        "acls|add|-o|Read|-t|a*|-u|carl,matches no topic",
+        "acls|add|-o|Read|-t|*|--prefixed|-u|carl,no wildcard",
         "acls|add|-o|Read|-t|a|-u|User:,is empty", "quotas|set|--user|*|producer_byte_rate=1,no wildcard",
         "quotas|set|--client|<default>|producer_byte_rate=1,no wildcard",
         "quotas|set|--user|USER:carl|producer_byte_rate=1,matches no client",
@@ -92,18 +94,22 @@ class OperatorMistakesTest {
 
     @Test
     void blanksAndTheTypeOfAUserAreRemoved() {
-        assertThat(runOk("acls|add|-u|User: carl |-o|Read|-g|billing\u00a0|--host| 10.0.0.1")).doesNotContain("Warning");
+        assertThat(runOk("acls|add|-u|User: carl |-o|Read|-g|billing\u00a0|--host| 10.0.0.1"))
+                .doesNotContain("Warning");
         assertThat(runOk("acls|list|-u|carl|-g|billing|--json")).contains("\"User:carl\"", "\"10.0.0.1\"");
 
-        assertThat(runOk("quotas|set|--user|User:carl |producer_byte_rate=1")).startsWith("Changed user carl:");
-        assertThat(runOk("quotas|remove|--user|User:carl|producer_byte_rate")).startsWith("Changed user carl:");
+        assertThat(runOk("quotas|set|--user|User:carl |producer_byte_rate=1"))
+                .startsWith("Changed user carl:");
+        assertThat(runOk("quotas|remove|--user|User:carl|producer_byte_rate"))
+                .startsWith("Changed user carl:");
     }
 
     @Test
     void aQuotaThatMatchesNobodyCanStillBeRemoved() throws Exception {
         ClientQuotaEntity entity = new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "User:erik"));
         try (ClusterClient cluster = ConnectionOptions.of(null, clientFile).connect()) {
-            QuotaEntities.alter(cluster, entity, List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1.0)), false);
+            QuotaEntities.alter(cluster, entity,
+                    List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1.0)), false);
             assertThat(QuotaEntities.warnings(cluster, entity)).singleElement().asString()
                     .contains("does not apply to user erik");
 
@@ -140,7 +146,8 @@ class OperatorMistakesTest {
                     printed.countDown();
             }
         };
-        CompletableFuture<Outcome> consumed = CompletableFuture.supplyAsync(() -> run("consume|brief|--group|g", output));
+        CompletableFuture<Outcome> consumed = CompletableFuture
+                .supplyAsync(() -> run("consume|brief|--group|g", output));
         printed.await();
 
         runOk("topics|delete|brief|--yes");
@@ -156,7 +163,8 @@ class OperatorMistakesTest {
 
     private Outcome run(String command, StringWriter output) {
         PrintWriter out = new PrintWriter(output);
-        int exitCode = Tidemark.run((command + "|--command-config|" + clientFile).split("\\|", -1), Map.of(), out, out);
+        int exitCode = Tidemark.run((command + "|--command-config|" + clientFile).split("\\|", -1), Map.of(),
+                out, out);
         return new Outcome(exitCode, output.toString());
     }
 

@@ -184,11 +184,13 @@ class SecurityCommandTest {
         assertThat(run("init", "4=kafka-4")).isZero();
 
         Path file = directory.resolve("node-4/server.properties");
-        assertThat(PropertiesFile.read(file)).containsAllEntriesOf(Map.of("node.id", "4", "min.insync.replicas", "2",
-                "backup.url", "s3://backups/production", "backup.passphrase", "se\\same\nstreet",
-                "super.users", "User:admin;User:CN=node;User:ops"));
+        assertThat(PropertiesFile.read(file))
+                .containsAllEntriesOf(Map.of("node.id", "4", "min.insync.replicas", "2",
+                        "backup.url", "s3://backups/production", "backup.passphrase", "se\\same\nstreet",
+                        "super.users", "User:admin;User:CN=node;User:ops"));
         assertThat(Files.readString(file)).containsOnlyOnce("super.users");
-        assertThat(out.toString()).contains("Copied from the other nodes' files: backup.passphrase, backup.url")
+        assertThat(out.toString())
+                .contains("Copied from the other nodes' files: backup.passphrase, backup.url")
                 .doesNotContain("street", "disagree", "Not copied");
     }
 
@@ -203,7 +205,8 @@ class SecurityCommandTest {
 
         assertThat(PropertiesFile.read(directory.resolve("node-4/server.properties")))
                 .containsEntry("num.partitions", "6")
-                .doesNotContainKeys("broker.rack", "allow.security.removal", "allow.everyone.if.no.acl.found");
+                .doesNotContainKeys("broker.rack", "allow.security.removal",
+                        "allow.everyone.if.no.acl.found");
         assertThat(out.toString()).contains("check: allow.everyone.if.no.acl.found, num.partitions",
                 "other nodes: allow.security.removal, broker.rack, metrics.listener, listeners");
     }

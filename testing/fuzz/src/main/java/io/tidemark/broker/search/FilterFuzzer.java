@@ -109,7 +109,8 @@ public final class FilterFuzzer implements FuzzTarget {
                 .anyMatch(each -> each.toString(ISO_8859_1).contains(filter.getText().toString(ISO_8859_1)));
         FilterResult result = search(filter, value);
         // Hex and escapes also stand for other bytes, and JSON is also found as it is shown.
-        boolean hasJson = Stream.of(filter.getKey().toByteArray(), filter.getHeader().getValue().toByteArray(), value)
+        boolean hasJson = Stream
+                .of(filter.getKey().toByteArray(), filter.getHeader().getValue().toByteArray(), value)
                 .map(FieldSlice::of).anyMatch(FieldSlice::opensJson);
         if (isContained || !(hasJson || filter.getText().toStringUtf8()
                 .matches("(?s)\\p{XDigit}{2}(?: \\p{XDigit}{2})++|.*\\\\u\\p{XDigit}{4}.*")))

@@ -137,7 +137,8 @@ final class PointRetention {
      * the point that they keep from being made.
      */
     private boolean discardUploads(BackupJob job, PointName unfinished) throws IOException {
-        Set<Uuid> topics = TopicScope.savedIds(context.image(), context.config(BackupKeys.BACKUP_EXCLUDE_TOPICS));
+        Set<Uuid> topics = TopicScope.savedIds(context.image(),
+                context.config(BackupKeys.BACKUP_EXCLUDE_TOPICS));
         if (!discards.isDue(unfinished, topics))
             return false;
         List<Integer> done = brokers.run(job, PointStep.Errand.FORGET_UPLOADS).getErrandBrokersList();

@@ -42,8 +42,10 @@ public final class AclPages {
      * @param principal whose rights are shown; empty for all ACLs
      * @param warnings why that principal may be nobody's
      */
-    public record AclTable(Paged<AclBinding> acls, boolean hasAuthorizer, String principal, List<String> warnings)
-            implements View {
+    public record AclTable(Paged<AclBinding> acls, boolean hasAuthorizer, String principal,
+            List<String> warnings)
+            implements
+                View {
         /** Returns whether an ACL is shown as a right of one user, although all have it. */
         public boolean isShared(AclBinding acl) {
             return !principal.isEmpty() && !principal.equals(acl.entry().principal());
@@ -84,10 +86,12 @@ public final class AclPages {
         AclList acls = AclList.of(all.orElse(List.of()));
         String principal = visit.text("principal");
         return new FullPage(MenuItem.ACLS, "ACLs",
-                new AclTable(Paged.byName(visit, (principal.isEmpty() ? acls : acls.applyingTo(principal)).acls(),
-                        each -> each.entry().principal() + " " + AclList.resource(each.pattern())),
+                new AclTable(
+                        Paged.byName(visit, (principal.isEmpty() ? acls : acls.applyingTo(principal)).acls(),
+                                each -> each.entry().principal() + " " + AclList.resource(each.pattern())),
                         all.isPresent(), principal,
-                        principal.isEmpty() ? List.of() : NewAcls.warningsAbout(visit.cluster(), List.of(principal))));
+                        principal.isEmpty() ? List.of()
+                                : NewAcls.warningsAbout(visit.cluster(), List.of(principal))));
     }
 
     private static PageResult add(Visit visit) throws CommandException {
@@ -104,7 +108,8 @@ public final class AclPages {
         if (acls.isEmpty())
             throw new CommandException("Choose at least one operation");
         visit.cluster().await(visit.cluster().admin().createAcls(acls).all());
-        return new SeeOther(rightsOf(acls.getFirst().entry().principal()), "Added " + Formats.count(acls.size(), "ACL"))
+        return new SeeOther(rightsOf(acls.getFirst().entry().principal()),
+                "Added " + Formats.count(acls.size(), "ACL"))
                 .warning(NewAcls.warnings(visit.cluster(), acls));
     }
 

@@ -70,7 +70,8 @@ public final class QuotaPages {
                 .warning(QuotaEntities.warnings(visit.cluster(), entity));
     }
 
-    private static SeeOther change(Visit visit, ClientQuotaEntity entity, @Nullable Double value) throws CommandException {
+    private static SeeOther change(Visit visit, ClientQuotaEntity entity, @Nullable Double value)
+            throws CommandException {
         String key = visit.require("key");
         QuotaEntities.alter(visit.cluster(), entity, List.of(new ClientQuotaAlteration.Op(key, value)),
                 false);

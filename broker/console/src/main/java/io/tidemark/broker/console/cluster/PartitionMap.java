@@ -40,7 +40,8 @@ public record PartitionMap(OwnView own, Paged<TopicDescription> topics, HiddenTo
                     .awaitUnless(UnknownTopicIdException.class, Objects.requireNonNull(described.get(id)))
                     .ifPresent(topics::add);
         return new PartitionMap(own, ids.with(topics),
-                isPoll ? HiddenTopics.NONE : HiddenTopics.in(List.of(visit.ownStatus(HiddenTopics.request(true)))));
+                isPoll ? HiddenTopics.NONE
+                        : HiddenTopics.in(List.of(visit.ownStatus(HiddenTopics.request(true)))));
     }
 
     private static List<Uuid> troubledFirst(Visit visit, OwnView own) throws CommandException {

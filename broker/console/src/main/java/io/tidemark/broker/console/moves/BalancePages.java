@@ -31,7 +31,8 @@ public final class BalancePages {
      *
      * @param preview null if the user may not describe all topics
      */
-    public record BalanceDetails(@Nullable BalancePreview preview, Paged<BalanceMove> moves, HiddenTopics hidden,
+    public record BalanceDetails(@Nullable BalancePreview preview, Paged<BalanceMove> moves,
+            HiddenTopics hidden,
             boolean isAutomatic, String intervalSeconds, String drainedBrokers) implements View {}
 
     private BalancePages() {}

@@ -60,7 +60,8 @@ public final class RecordExport {
         SearchCursor shown = SearchCursor.decode(visit.require("cursor"));
         boolean isPart = visit.flag("covered") && shown.left() > 0;
         List<String> skipped = new ArrayList<>();
-        TopicSearch search = new RecordQuery(visit).search(isPart ? shown.coveredRange() : shown.wholeRange(), 0,
+        TopicSearch search = new RecordQuery(visit).search(isPart ? shown.coveredRange() : shown.wholeRange(),
+                0,
                 skipped::add);
         addAll(search);
         if (search.cursor().missed() > shown.missed() && !visit.flag("incomplete"))
@@ -73,8 +74,10 @@ public final class RecordExport {
         long deadlineMs = visit.clock().monotonicMs() + TIMEOUT_MS;
         while (search.cursor().left() > 0) {
             if (visit.clock().monotonicMs() > deadlineMs)
-                throw search.obstacles().isEmpty() ? tooMuch("takes more than " + Formats.duration(TIMEOUT_MS))
-                        : new CommandException("Nothing was exported. " + String.join(". ", search.obstacles()));
+                throw search.obstacles().isEmpty()
+                        ? tooMuch("takes more than " + Formats.duration(TIMEOUT_MS))
+                        : new CommandException(
+                                "Nothing was exported. " + String.join(". ", search.obstacles()));
             for (ConsumerRecord<byte[], byte[]> each : search.next(RECORDS_AT_ONCE, false))
                 add(each);
         }

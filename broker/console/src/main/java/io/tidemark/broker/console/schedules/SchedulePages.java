@@ -32,7 +32,8 @@ public final class SchedulePages {
      * @param contents the keys and values that the user may read
      * @param isSearch whether the overview has only the schedule with one id, and the counts of its partition
      */
-    public record ScheduleTab(ScheduleOverview overview, Map<ScheduleLine, RecordText> contents, boolean isSearch,
+    public record ScheduleTab(ScheduleOverview overview, Map<ScheduleLine, RecordText> contents,
+            boolean isSearch,
             long nowMs, Href here) implements View {}
 
     public record CancelScheduleForm(String topic, ScheduleLine schedule) implements View {}
@@ -51,7 +52,8 @@ public final class SchedulePages {
         ScheduleOverview overview = sought.isEmpty() ? client.earliest(Paged.ROWS)
                 : client.withId(client.idOf(sought));
         return new FullPage(MenuItem.TOPICS, overview.topic(),
-                new ScheduleTab(overview, contents(visit, overview), !sought.isEmpty(), visit.clock().wallMs(),
+                new ScheduleTab(overview, contents(visit, overview), !sought.isEmpty(),
+                        visit.clock().wallMs(),
                         visit.here()));
     }
 
@@ -67,7 +69,8 @@ public final class SchedulePages {
         Map<ScheduleLine, RecordText> texts = new HashMap<>();
         ScheduleContents.read(visit.cluster(), query, overview.earliest())
                 .forEach((schedule, record) -> texts.put(schedule,
-                        byTarget.computeIfAbsent(schedule.target(), target -> new RecordTexts(visit, registry, target))
+                        byTarget.computeIfAbsent(schedule.target(),
+                                target -> new RecordTexts(visit, registry, target))
                                 .forList(record)));
         return texts;
     }

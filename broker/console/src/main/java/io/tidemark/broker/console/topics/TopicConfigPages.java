@@ -69,7 +69,8 @@ public final class TopicConfigPages {
         ConfigEntry entry = read(visit).get(visit.require("key"));
         if (entry == null)
             throw new CommandException("Topics have no setting '" + visit.text("key") + "'");
-        return new TopicConfigForm(visit.require("name"), entry, Objects.requireNonNullElse(entry.value(), ""), false,
+        return new TopicConfigForm(visit.require("name"), entry,
+                Objects.requireNonNullElse(entry.value(), ""), false,
                 SettingsEffect.NONE);
     }
 

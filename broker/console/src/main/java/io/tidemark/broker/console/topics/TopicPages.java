@@ -36,7 +36,8 @@ public final class TopicPages {
     public record TopicListRow(TopicSummary summary, LogTotals totals) {}
 
     public record TopicList(Paged<TopicListRow> topics, boolean withInternal, HiddenTopics hidden)
-            implements View {}
+            implements
+                View {}
 
     public record TopicDetails(TopicSummary summary, LogTotals totals, Paged<TopicPartitionInfo> partitions,
             TopicLogs logs) implements View {}

@@ -94,7 +94,8 @@ final class CommittedOffsets {
 
     private List<PartitionOffsets> uncommitted(String groupId, GroupsState state) {
         Map<TopicPartition, CommittedOffset> offsets = state.offsets(groupId);
-        return MemberPartitions.of(groupId, state, cluster.topics()).filter(each -> !offsets.containsKey(each))
+        return MemberPartitions.of(groupId, state, cluster.topics())
+                .filter(each -> !offsets.containsKey(each))
                 .distinct().map(this::include).filter(Objects::nonNull).toList();
     }
 
@@ -138,7 +139,8 @@ final class CommittedOffsets {
                 Map<TopicPartition, CommittedOffset> offsets = hasRoom ? state.offsets(groupId) : Map.of();
                 List<PartitionOffsets> uncommitted = hasRoom ? uncommitted(groupId, state) : List.of();
                 read += offsets.size() + uncommitted.size();
-                visitor.accept(new Group(groupId, state.memberCount(groupId), positions(offsets), uncommitted));
+                visitor.accept(
+                        new Group(groupId, state.memberCount(groupId), positions(offsets), uncommitted));
             }
         }
     }

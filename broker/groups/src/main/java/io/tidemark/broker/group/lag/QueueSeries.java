@@ -72,14 +72,16 @@ final class QueueSeries {
     /** Adds the series of the partitions whose ends are known by now. */
     void addTo(MetricPage page, long nowMs) {
         MetricFamily backlog = page.gauge("tidemark_share_backlog_records",
-                "Number of offsets that the share group is not done with, including those in flight.", LABELS);
+                "Number of offsets that the share group is not done with, including those in flight.",
+                LABELS);
         MetricFamily age = page.gauge("tidemark_share_oldest_record_age_seconds",
                 "Age of the first record that the share group is not done with; 0 if there is none.", LABELS);
         for (Progress each : all) {
             PartitionEnds ends = each.partition().ends();
             if (ends == null)
                 continue;
-            String[] labels = {each.groupId(), each.partition().partition().topic(), each.partition().number()};
+            String[] labels = {each.groupId(), each.partition().partition().topic(),
+                each.partition().number()};
             backlog.add(Math.clamp(ends.records(each.start()) - each.done(), 0, ends.retained(each.start())),
                     labels);
             ends.seconds(each.start(), nowMs).ifPresent(seconds -> age.add(seconds, labels));

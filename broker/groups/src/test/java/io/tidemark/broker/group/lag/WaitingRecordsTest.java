@@ -162,7 +162,8 @@ class WaitingRecordsTest {
                 List.of(new StreamsGroupRecord.StreamsEpochChanged("g",
                         new StreamsGroupRecord.StreamsEpoch(1, 0, 0, new TreeMap<>())),
                         new StreamsGroupRecord.TopologyChanged("g", new StreamsTopology(0, List.of(
-                                new Subtopology("0", List.of("jobs"), List.of(), List.of(), List.of(), List.of())))),
+                                new Subtopology("0", List.of("jobs"), List.of(), List.of(), List.of(),
+                                        List.of())))),
                         new StreamsGroupRecord.MemberTasksChanged("g", "m",
                                 new MemberTasks(1, 0, Phase.STABLE, new Tasks(roles), Tasks.NONE, tasks))));
     }

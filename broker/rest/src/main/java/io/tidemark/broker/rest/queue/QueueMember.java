@@ -130,7 +130,8 @@ final class QueueMember {
         epoch = response.memberEpoch();
         if (!hasSubscribed) {
             failures.succeeded();
-            rest = gateway.loop().schedule(Math.min(response.heartbeatIntervalMs(), MAX_HEARTBEAT_INTERVAL_MS),
+            rest = gateway.loop().schedule(
+                    Math.min(response.heartbeatIntervalMs(), MAX_HEARTBEAT_INTERVAL_MS),
                     this::heartbeat);
         } else if (response.assignment() == null || response.assignment().topicPartitions().isEmpty()) {
             retry();

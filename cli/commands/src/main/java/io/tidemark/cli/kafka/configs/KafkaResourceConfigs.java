@@ -125,7 +125,8 @@ record KafkaResourceConfigs(ClusterClient clusterClient, EntityType type, Config
         if (effect.losesData()) {
             clusterClient.alterConfigs(resource, changes.set(), changes.deleted(), true);
             if (!mayLose)
-                throw new CommandException("Nothing was changed: " + effect.summary() + "; add --force to confirm");
+                throw new CommandException(
+                        "Nothing was changed: " + effect.summary() + "; add --force to confirm");
             err.println(effect.summary() + ".");
         }
         clusterClient.alterConfigs(resource, changes.set(), changes.deleted(), false);

@@ -37,7 +37,8 @@ public record AclList(List<AclBinding> acls) {
     /** Returns those that apply to a principal: its own, and those of all users. */
     public AclList applyingTo(String principal) {
         List<String> principals = List.of(principal, UserNames.principal(UserNames.EVERY_USER));
-        return new AclList(acls.stream().filter(each -> principals.contains(each.entry().principal())).toList());
+        return new AclList(
+                acls.stream().filter(each -> principals.contains(each.entry().principal())).toList());
     }
 
     /** Returns the number of ACLs, such as "2 ACLs". */

@@ -28,8 +28,10 @@ public final class NewAcls {
         String name = Blanks.strip(pattern.name());
         if (name.isEmpty())
             throw new CommandException("The name of the resource is empty");
-        AclBinding acl = new AclBinding(new ResourcePattern(pattern.resourceType(), name, pattern.patternType()),
-                new AccessControlEntry(principal(entry.principal()), Blanks.strip(entry.host()), entry.operation(),
+        AclBinding acl = new AclBinding(
+                new ResourcePattern(pattern.resourceType(), name, pattern.patternType()),
+                new AccessControlEntry(principal(entry.principal()), Blanks.strip(entry.host()),
+                        entry.operation(),
                         entry.permissionType()));
         Optional<String> problem = problem(acl);
         if (problem.isPresent())
@@ -40,13 +42,15 @@ public final class NewAcls {
     /** Reads a user's name with or without its type, or a principal of another type. */
     private static String principal(String typed) throws CommandException {
         String text = Blanks.strip(typed);
-        return text.contains(":") && !UserNames.hasType(text) ? text : UserNames.principal(UserNames.parse(text));
+        return text.contains(":") && !UserNames.hasType(text) ? text
+                : UserNames.principal(UserNames.parse(text));
     }
 
     /** A principal of another type than User may be that of a plug-in, so it only gets a warning. */
     private static Optional<String> problem(AclBinding acl) {
         return AclValidation.problem(StandardAcl
-                .of(CreateAclsRequest.aclCreation(acl).setPrincipal(UserNames.principal(UserNames.EVERY_USER))));
+                .of(CreateAclsRequest.aclCreation(acl)
+                        .setPrincipal(UserNames.principal(UserNames.EVERY_USER))));
     }
 
     /** Returns a sentence for each reason why some of the ACLs may apply to nobody. */
@@ -60,18 +64,21 @@ public final class NewAcls {
     /** The same for their principals alone. */
     public static List<String> warningsAbout(ClusterClient cluster, List<String> principals) {
         return Stream.concat(
-                principals.stream().filter(each -> UserNames.inPrincipal(each).isEmpty()).map(each -> "'" + each
+                principals.stream().filter(each -> UserNames.inPrincipal(each).isEmpty()).map(each -> "'"
+                        + each
                         + "' does not begin with User:, so it matches no client unless a plug-in uses that type."),
                 UserNames.warnings(cluster,
-                        principals.stream().flatMap(each -> UserNames.inPrincipal(each).stream()).toList()).stream())
+                        principals.stream().flatMap(each -> UserNames.inPrincipal(each).stream()).toList())
+                        .stream())
                 .toList();
     }
 
     /** The names of groups and transactional ids may contain any character. */
     private static Optional<String> literalStar(ResourcePattern pattern) {
         return pattern.name().length() > 1 && pattern.name().contains(ResourcePattern.WILDCARD_RESOURCE)
-                ? Optional.of("The * in '" + pattern.name() + "' is no wildcard: for names that begin alike, use a"
-                        + " prefix without it.")
+                ? Optional.of(
+                        "The * in '" + pattern.name() + "' is no wildcard: for names that begin alike, use a"
+                                + " prefix without it.")
                 : Optional.empty();
     }
 }

@@ -76,7 +76,8 @@ public final class QuotaEntities {
             String text = parts.get(kind.name());
             if (text == null)
                 continue;
-            String name = kind.name().equals(ClientQuotaEntity.USER) ? UserNames.parse(text) : Blanks.strip(text);
+            String name = kind.name().equals(ClientQuotaEntity.USER) ? UserNames.parse(text)
+                    : Blanks.strip(text);
             if (WILDCARDS.contains(name))
                 throw new CommandException("'%s' is no wildcard in a quota: use the default for each %s"
                         .formatted(name, kind.noun()));
@@ -86,7 +87,8 @@ public final class QuotaEntities {
     }
 
     /** Returns the entity whose quotas are to be removed: exactly as typed if it has any, or else {@link #checked}. */
-    public static ClientQuotaEntity toRemove(ClusterClient cluster, ClientQuotaEntity typed) throws CommandException {
+    public static ClientQuotaEntity toRemove(ClusterClient cluster, ClientQuotaEntity typed)
+            throws CommandException {
         return of(cluster, typed).isEmpty() ? checked(typed) : typed;
     }
 
@@ -95,11 +97,13 @@ public final class QuotaEntities {
         try {
             ClientQuotaEntity meant = checked(entity);
             if (!meant.equals(entity))
-                return List.of("This does not apply to " + describe(meant) + ", since names must match exactly.");
+                return List.of(
+                        "This does not apply to " + describe(meant) + ", since names must match exactly.");
         } catch (CommandException e) {
             return List.of(e.getMessage() + ".");
         }
-        return UserNames.warnings(cluster, Stream.ofNullable(entity.entries().get(ClientQuotaEntity.USER)).toList());
+        return UserNames.warnings(cluster,
+                Stream.ofNullable(entity.entries().get(ClientQuotaEntity.USER)).toList());
     }
 
     /** Describes an entity as a part of a sentence, such as "user ann, each client". */

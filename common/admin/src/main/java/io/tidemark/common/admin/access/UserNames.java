@@ -27,7 +27,8 @@ public final class UserNames {
 
     /** Returns the name in a principal; empty if that is of another type than User. */
     public static Optional<String> inPrincipal(String principal) {
-        return principal.startsWith(PREFIX) ? Optional.of(principal.substring(PREFIX.length())) : Optional.empty();
+        return principal.startsWith(PREFIX) ? Optional.of(principal.substring(PREFIX.length()))
+                : Optional.empty();
     }
 
     /** Returns a name without {@code User:} before it, and without blanks around it. */
@@ -50,8 +51,10 @@ public final class UserNames {
     /** Refuses a name for a new user that ACLs and quotas would read as another name. */
     public static void checkNew(String name) throws CommandException {
         if (name.equals(EVERY_USER) || hasType(name) || !name.equals(Blanks.strip(name)))
-            throw new CommandException(("'%s' cannot be the name of a user: write it without %s and without blanks"
-                    + " around it, and not as %s").formatted(ConsoleText.sanitize(name), PREFIX, EVERY_USER));
+            throw new CommandException(
+                    ("'%s' cannot be the name of a user: write it without %s and without blanks"
+                            + " around it, and not as %s")
+                            .formatted(ConsoleText.sanitize(name), PREFIX, EVERY_USER));
     }
 
     /**
@@ -67,7 +70,8 @@ public final class UserNames {
         try {
             Set<String> known = new UserCredentials(cluster).all().stream()
                     .map(UserScramCredentialsDescription::name).collect(Collectors.toSet());
-            return doubtful.stream().filter(each -> !known.contains(each)).map(each -> unknown(each, known)).toList();
+            return doubtful.stream().filter(each -> !known.contains(each)).map(each -> unknown(each, known))
+                    .toList();
         } catch (CommandException _) {
             return List.of();
         }

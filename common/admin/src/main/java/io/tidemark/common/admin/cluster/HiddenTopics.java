@@ -37,7 +37,8 @@ public record HiddenTopics(HiddenTopicCounts counts) {
             NodeStatusResult result = client.nodeStatusClient()
                     .ask(List.of(broker), request(withInternal).build(), TIMEOUT).get(broker);
             if (!(result instanceof NodeStatusResult.NotAnswered))
-                return result instanceof NodeStatusResult.Answered answered ? in(List.of(answered.parts())) : NONE;
+                return result instanceof NodeStatusResult.Answered answered ? in(List.of(answered.parts()))
+                        : NONE;
         }
         return NONE;
     }
@@ -45,7 +46,8 @@ public record HiddenTopics(HiddenTopicCounts counts) {
     /** Returns the counts of the response with the newest metadata. */
     public static HiddenTopics in(Collection<StatusParts> responses) {
         return responses.stream()
-                .sorted(Comparator.comparingLong((StatusParts each) -> each.node().getMetadataOffset()).reversed())
+                .sorted(Comparator.comparingLong((StatusParts each) -> each.node().getMetadataOffset())
+                        .reversed())
                 .flatMap(each -> NodeCall.COUNT_HIDDEN_TOPICS.resultIn(each.get(CallPart.class)).stream())
                 .findFirst().map(HiddenTopics::new).orElse(NONE);
     }

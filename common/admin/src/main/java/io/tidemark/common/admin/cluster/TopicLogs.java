@@ -81,8 +81,10 @@ public final class TopicLogs {
 
     /** Returns empty if no replica is known, as with Apache Kafka. */
     public Optional<DiskUsage> diskUsage(TopicDescription topic) {
-        List<Optional<HostedLog>> replicas = topic.partitions().stream().flatMap(partition -> partition.replicas()
-                .stream().map(broker -> of(topic.name(), partition.partition(), broker.id()))).toList();
+        List<Optional<HostedLog>> replicas = topic.partitions().stream()
+                .flatMap(partition -> partition.replicas()
+                        .stream().map(broker -> of(topic.name(), partition.partition(), broker.id())))
+                .toList();
         List<HostedLog> known = replicas.stream().flatMap(Optional::stream).toList();
         return known.isEmpty() ? Optional.empty()
                 : Optional.of(new DiskUsage(known.stream().mapToLong(HostedLog::getLocalBytes).sum(),

@@ -58,7 +58,8 @@ final class EffectReader {
     /** The names of the topics to which each reduction applies. */
     private final Map<Reduction, Set<String>> reduced = new LinkedHashMap<>();
 
-    EffectReader(ClusterClient cluster, ConfigResource resource, Map<String, String> set, Collection<String> unset,
+    EffectReader(ClusterClient cluster, ConfigResource resource, Map<String, String> set,
+            Collection<String> unset,
             long nowMs) {
         this.cluster = cluster;
         this.resource = resource;
@@ -67,7 +68,8 @@ final class EffectReader {
         this.nowMs = nowMs;
         List<ConfigKey<?>> keys = isOfTopic() ? Reduction.TOPIC_KEYS
                 : resource.type() == ConfigResource.Type.BROKER ? BROKER_KEYS : List.of();
-        changedKeys = keys.stream().filter(each -> set.containsKey(each.name()) || unset.contains(each.name()))
+        changedKeys = keys.stream()
+                .filter(each -> set.containsKey(each.name()) || unset.contains(each.name()))
                 .toList();
     }
 
@@ -89,8 +91,9 @@ final class EffectReader {
             if (Thread.currentThread().isInterrupted())
                 throw e;
             // The change may be urgent, and a user who confirms it needs no forecast.
-            consequences.add(new Consequence("may delete records, which cannot be counted (" + e.getMessage() + ")",
-                    true));
+            consequences.add(
+                    new Consequence("may delete records, which cannot be counted (" + e.getMessage() + ")",
+                            true));
         }
         return new SettingsEffect(List.copyOf(transitions), List.copyOf(consequences));
     }
@@ -153,17 +156,20 @@ final class EffectReader {
                     names.stream().map(each -> new ConfigResource(ConfigResource.Type.TOPIC, each)).toList());
             for (TopicDescription topic : cluster.existingTopics(names, null).values())
                 cluster.awaitUnless(UnknownTopicOrPartitionException.class,
-                        Objects.requireNonNull(configs.get(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()))))
+                        Objects.requireNonNull(
+                                configs.get(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()))))
                         .ifPresent(config -> compare(topic, SettingLayers.of(config), changes));
         }
         if (hasHiddenTopics(changes.keySet(), visible))
             consequences.add(new Consequence("may delete records of topics that you may not describe", true));
         else if (reduced.isEmpty())
-            consequences.add(new Consequence("deletes nothing now, since it makes no topic keep less", false));
+            consequences
+                    .add(new Consequence("deletes nothing now, since it makes no topic keep less", false));
     }
 
     private void compare(TopicDescription topic, SettingLayers own, Map<Node, BrokerChange> changes) {
-        Set<Integer> replicas = topic.partitions().stream().flatMap(each -> each.replicas().stream()).map(Node::id)
+        Set<Integer> replicas = topic.partitions().stream().flatMap(each -> each.replicas().stream())
+                .map(Node::id)
                 .collect(Collectors.toSet());
         changes.forEach((broker, change) -> {
             if (resource.isDefault() || replicas.contains(broker.id()))
@@ -174,7 +180,8 @@ final class EffectReader {
     /** The list of topics has only those that the user may describe, but a broker's disks list all. */
     private boolean hasHiddenTopics(Set<Node> brokers, Set<String> visible) throws CommandException {
         return cluster
-                .await(cluster.admin().describeLogDirs(brokers.stream().map(Node::id).toList()).allDescriptions())
+                .await(cluster.admin().describeLogDirs(brokers.stream().map(Node::id).toList())
+                        .allDescriptions())
                 .values().stream().flatMap(each -> each.values().stream())
                 .flatMap(each -> each.replicaInfos().entrySet().stream())
                 .filter(each -> each.getValue().size() > 0).map(each -> each.getKey().topic())
@@ -196,11 +203,13 @@ final class EffectReader {
 
     private void noteTransitions(SettingLayers before, SettingLayers after) {
         changedKeys.stream().filter(key -> !before.find(key).equals(after.find(key)))
-                .forEach(key -> transitions.add(new Transition(key.name(), words(key, before), words(key, after))));
+                .forEach(key -> transitions
+                        .add(new Transition(key.name(), words(key, before), words(key, after))));
     }
 
     private static <T> String words(ConfigKey<T> key, SettingLayers layers) {
-        return layers.find(key).map(value -> SettingText.inWords(key, key.print(value))).orElse("the default");
+        return layers.find(key).map(value -> SettingText.inWords(key, key.print(value)))
+                .orElse("the default");
     }
 
     private void noteReductions(String topic, SettingLayers before, SettingLayers after) {
@@ -213,8 +222,10 @@ final class EffectReader {
     private void comparePurges(Collection<BrokerChange> changes) throws CommandException {
         ConfigKey<Long> age = ReplicationKeys.DELETED_TOPIC_RETENTION_MS;
         ConfigKey<Integer> count = ReplicationKeys.DELETED_TOPIC_MAX_COUNT;
-        List<SettingLayers> stricter = changes.stream().filter(each -> each.after().get(age) < each.before().get(age)
-                || each.after().get(count) < each.before().get(count)).map(BrokerChange::after).toList();
+        List<SettingLayers> stricter = changes.stream()
+                .filter(each -> each.after().get(age) < each.before().get(age)
+                        || each.after().get(count) < each.before().get(count))
+                .map(BrokerChange::after).toList();
         if (stricter.isEmpty())
             return;
         List<DeletedTopicSummary> kept = DeletedTopicsClient.open(cluster).all();
@@ -231,21 +242,25 @@ final class EffectReader {
     }
 
     private Consequence measure(Reduction reduction, Set<String> names) throws CommandException {
-        RecordCounter counter = new RecordCounter(cluster, cluster.existingTopics(names, null).values(), nowMs);
+        RecordCounter counter = new RecordCounter(cluster, cluster.existingTopics(names, null).values(),
+                nowMs);
         return switch (reduction) {
             case Reduction.Expiry(long ms, long bytes) ->
                 say("deletes %s", counter.beyond(ms, bytes, false), true, "deletes no records yet");
             case Reduction.LocalExpiry(long ms, long bytes, boolean isBacklogDeleted) -> say(isBacklogDeleted
                     ? "removes %s from the disks, and loses those that wait too long for their upload"
-                    : "removes %s from the disks, once they are in remote storage", counter.beyond(ms, bytes, true),
+                    : "removes %s from the disks, once they are in remote storage",
+                    counter.beyond(ms, bytes, true),
                     isBacklogDeleted, "removes no records from the disks yet");
-            case Reduction.Compaction(long lagMs) -> say("compacts %s, of which only the newest of each key stays",
-                    counter.beyond(lagMs, Reduction.NO_LIMIT, false), true, "compacts no records yet");
+            case Reduction.Compaction(long lagMs) ->
+                say("compacts %s, of which only the newest of each key stays",
+                        counter.beyond(lagMs, Reduction.NO_LIMIT, false), true, "compacts no records yet");
             case Reduction.TombstoneExpiry(long ms) -> say(
                     "deletes the tombstones among %s, so that slow consumers may miss them",
                     counter.beyond(ms, Reduction.NO_LIMIT, false), true, "deletes no tombstones yet");
             case Reduction.RemoteRemoval _ -> say("deletes %s that only the remote storage has",
-                    counter.onlyRemote(), true, "deletes the remote copies of records that the disks still have");
+                    counter.onlyRemote(), true,
+                    "deletes the remote copies of records that the disks still have");
             case Reduction.UncleanElection _ -> say("loses %s by elections in partitions that have no leader",
                     counter.leaderless(), true, "loses no records now, but may in a later election");
         };
@@ -254,12 +269,14 @@ final class EffectReader {
     private Consequence say(String pattern, RecordCount count, boolean isLoss, String ifNone) {
         if (count.isNone())
             return new Consequence(ifNone, false);
-        return new Consequence(pattern.formatted(count.text() + (isOfTopic() ? "" : " of " + named(count.topics()))),
+        return new Consequence(
+                pattern.formatted(count.text() + (isOfTopic() ? "" : " of " + named(count.topics()))),
                 isLoss);
     }
 
     private static String named(List<String> topics) {
-        List<String> words = new ArrayList<>(topics.stream().limit(MAX_NAMED).map(each -> "'" + each + "'").toList());
+        List<String> words = new ArrayList<>(
+                topics.stream().limit(MAX_NAMED).map(each -> "'" + each + "'").toList());
         if (topics.size() > MAX_NAMED)
             words.add(ConsoleText.number(topics.size() - MAX_NAMED) + " more");
         return Wording.named("topic", words);

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 record RecordCount(SortedMap<String, Long> byTopic, Set<String> unknown) {
     /** Adds up the counts of partitions. Those that are missing are unknown. */
-    static RecordCount of(Collection<TopicPartition> partitions, Function<TopicPartition, @Nullable Long> count) {
+    static RecordCount of(Collection<TopicPartition> partitions,
+            Function<TopicPartition, @Nullable Long> count) {
         RecordCount sum = new RecordCount(new TreeMap<>(), new TreeSet<>());
         for (TopicPartition each : partitions) {
             Long records = count.apply(each);

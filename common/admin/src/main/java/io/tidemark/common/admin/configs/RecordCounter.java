@@ -23,10 +23,12 @@ record RecordCounter(ClusterClient cluster, Collection<TopicDescription> topics,
 
     /** Counts the records, from an offset on, that are older than an age or exceed a partition's size. */
     RecordCount beyond(long ms, long bytes, boolean isLocal) throws CommandException {
-        Map<TopicPartition, Long> starts = offsets(isLocal ? OffsetSpec.earliestLocal() : OffsetSpec.earliest());
+        Map<TopicPartition, Long> starts = offsets(
+                isLocal ? OffsetSpec.earliestLocal() : OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = offsets(OffsetSpec.latest());
         Map<TopicPartition, Long> kept = ms == Reduction.NO_LIMIT ? starts
-                : ms <= HORIZON_MS ? ends : offsets(OffsetSpec.forTimestamp(Math.max(0, nowMs + HORIZON_MS - ms)));
+                : ms <= HORIZON_MS ? ends
+                        : offsets(OffsetSpec.forTimestamp(Math.max(0, nowMs + HORIZON_MS - ms)));
         Map<TopicPartition, Long> sizes = bytes == Reduction.NO_LIMIT ? Map.of() : sizes(isLocal);
         return RecordCount.of(partitions(), each -> {
             Long start = starts.get(each);
@@ -45,7 +47,8 @@ record RecordCounter(ClusterClient cluster, Collection<TopicDescription> topics,
 
     /** Returns how many of a log's records exceed a size, if all are equally large. */
     static long share(long records, long logBytes, long maxBytes) {
-        return logBytes <= maxBytes ? 0 : (long) Math.ceil(records * ((double) (logBytes - maxBytes) / logBytes));
+        return logBytes <= maxBytes ? 0
+                : (long) Math.ceil(records * ((double) (logBytes - maxBytes) / logBytes));
     }
 
     RecordCount onlyRemote() throws CommandException {

@@ -14,7 +14,8 @@ sealed interface Reduction {
 
     /** The keys of a topic that decide what it keeps. */
     List<ConfigKey<?>> TOPIC_KEYS = List.of(TopicKeys.CLEANUP_POLICY, TopicKeys.RETENTION_MS,
-            TopicKeys.RETENTION_BYTES, TopicKeys.RETENTION_FROM_ARRIVAL_ENABLE, TopicKeys.MIN_COMPACTION_LAG_MS,
+            TopicKeys.RETENTION_BYTES, TopicKeys.RETENTION_FROM_ARRIVAL_ENABLE,
+            TopicKeys.MIN_COMPACTION_LAG_MS,
             TopicKeys.DELETE_RETENTION_MS, TopicKeys.REMOTE_STORAGE_ENABLE, TopicKeys.LOCAL_RETENTION_MS,
             TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.UNCLEAN_LEADER_ELECTION_ENABLE);
 
@@ -45,7 +46,8 @@ sealed interface Reduction {
     /** Returns whether a change of a broker's settings could reduce a topic, whichever values of its own that has. */
     static boolean isPossible(SettingLayers before, SettingLayers after) {
         return Stream.of(TopicKeys.RETENTION_MS, TopicKeys.RETENTION_BYTES, TopicKeys.LOCAL_RETENTION_MS,
-                TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.MIN_COMPACTION_LAG_MS, TopicKeys.DELETE_RETENTION_MS)
+                TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.MIN_COMPACTION_LAG_MS,
+                TopicKeys.DELETE_RETENTION_MS)
                 .anyMatch(key -> limit(after, key) < limit(before, key))
                 || !before.get(TopicKeys.CLEANUP_POLICY).containsAll(after.get(TopicKeys.CLEANUP_POLICY))
                 || isSwitchedOn(TopicKeys.RETENTION_FROM_ARRIVAL_ENABLE, after, before)
@@ -72,14 +74,16 @@ sealed interface Reduction {
     }
 
     private static Optional<Reduction> compaction(SettingLayers before, SettingLayers after) {
-        Function<SettingLayers, Long> lag = layers -> ifPolicy("compact", layers, TopicKeys.MIN_COMPACTION_LAG_MS);
+        Function<SettingLayers, Long> lag = layers -> ifPolicy("compact", layers,
+                TopicKeys.MIN_COMPACTION_LAG_MS);
         // Without a lag, it does not matter from when an age counts.
         long ms = lag.apply(after) == 0 ? stricter(lag, before, after) : stricterAge(lag, before, after);
         return when(ms != NO_LIMIT, new Compaction(ms));
     }
 
     private static Optional<Reduction> tombstoneExpiry(SettingLayers before, SettingLayers after) {
-        long ms = stricter(layers -> ifPolicy("compact", layers, TopicKeys.DELETE_RETENTION_MS), before, after);
+        long ms = stricter(layers -> ifPolicy("compact", layers, TopicKeys.DELETE_RETENTION_MS), before,
+                after);
         return when(ms != NO_LIMIT && has("compact", before), new TombstoneExpiry(ms));
     }
 
@@ -90,7 +94,8 @@ sealed interface Reduction {
     /** Returns a local limit where it is below the total one, which an {@link Expiry} covers. */
     private static long local(SettingLayers layers, ConfigKey<Long> key, ConfigKey<Long> total) {
         long limit = limit(layers, key);
-        return layers.get(TopicKeys.REMOTE_STORAGE_ENABLE) && limit < retention(layers, total) ? limit : NO_LIMIT;
+        return layers.get(TopicKeys.REMOTE_STORAGE_ENABLE) && limit < retention(layers, total) ? limit
+                : NO_LIMIT;
     }
 
     private static long ifPolicy(String policy, SettingLayers layers, ConfigKey<Long> key) {
@@ -116,7 +121,8 @@ sealed interface Reduction {
     }
 
     /** Returns the new limit if it is lower than the old one. */
-    private static long stricter(Function<SettingLayers, Long> limit, SettingLayers before, SettingLayers after) {
+    private static long stricter(Function<SettingLayers, Long> limit, SettingLayers before,
+            SettingLayers after) {
         return limit.apply(after) < limit.apply(before) ? limit.apply(after) : NO_LIMIT;
     }
 

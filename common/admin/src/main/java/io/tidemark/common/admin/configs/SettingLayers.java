@@ -39,7 +39,8 @@ record SettingLayers(Map<String, Map<ConfigSource, String>> byKey) {
         Stream.of(LogKeys.LOG_RETENTION_MINUTES.name(), LogKeys.LOG_RETENTION_HOURS.name()).map(config::get)
                 .filter(each -> each != null && each.value() != null).findFirst()
                 .ifPresent(each -> byKey
-                        .computeIfAbsent(LogKeys.LOG_RETENTION_MS.name(), _ -> new EnumMap<>(ConfigSource.class))
+                        .computeIfAbsent(LogKeys.LOG_RETENTION_MS.name(),
+                                _ -> new EnumMap<>(ConfigSource.class))
                         .put(ConfigSource.DEFAULT_CONFIG, inMs(each.name(), each.value())));
         return new SettingLayers(byKey);
     }
@@ -50,7 +51,8 @@ record SettingLayers(Map<String, Map<ConfigSource, String>> byKey) {
         OptionalLong number = unit.parse(value);
         if ((unit != Unit.HOURS && unit != Unit.MINUTES) || number.orElse(-1) < 0)
             return value;
-        return Long.toString((unit == Unit.HOURS ? TimeUnit.HOURS : TimeUnit.MINUTES).toMillis(number.getAsLong()));
+        return Long.toString(
+                (unit == Unit.HOURS ? TimeUnit.HOURS : TimeUnit.MINUTES).toMillis(number.getAsLong()));
     }
 
     /** Returns the layers after a change at one level. */
@@ -79,7 +81,8 @@ record SettingLayers(Map<String, Map<ConfigSource, String>> byKey) {
     /** Returns the effective value; nothing if the cluster has reported none, and the key has no fixed default. */
     <T> Optional<T> find(ConfigKey<T> key) {
         return key.valueIn(this::text).or(() -> key.synonym().flatMap(this::find))
-                .or(() -> key.defaultValue() instanceof DefaultValue.Fixed<T> fixed ? Optional.of(fixed.value())
+                .or(() -> key.defaultValue() instanceof DefaultValue.Fixed<T> fixed
+                        ? Optional.of(fixed.value())
                         : Optional.empty());
     }
 

@@ -50,7 +50,8 @@ public record SettingsEffect(List<Transition> transitions, List<Consequence> con
 
     /** Returns all of it as one sentence without a full stop; the empty text if no such setting changes. */
     public String summary() {
-        return Stream.concat(transitions.stream().map(each -> each.key() + ": " + each.before() + " → " + each.after()),
+        return Stream.concat(
+                transitions.stream().map(each -> each.key() + ": " + each.before() + " → " + each.after()),
                 consequences.stream().map(Consequence::text)).collect(Collectors.joining("; "));
     }
 }

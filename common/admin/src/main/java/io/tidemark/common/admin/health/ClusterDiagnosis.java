@@ -214,6 +214,7 @@ public final class ClusterDiagnosis {
         String well = isInDoubt ? "some on brokers that do not serve" : "all in sync";
         return ConsoleText.number(cluster.partitionCount()) + ", " + (troubled.isEmpty() ? well : troubled)
                 + (hidden.getPartitions() == 0 ? ""
-                        : "; " + ConsoleText.number(hidden.getPartitions()) + " in topics that you may not describe");
+                        : "; " + ConsoleText.number(hidden.getPartitions())
+                                + " in topics that you may not describe");
     }
 }

@@ -11,7 +11,8 @@ final class HiddenTopicFindings {
 
     static List<HealthFinding> of(ObservedCluster cluster) {
         HiddenTopics hidden = cluster.hiddenTopics();
-        List<Integer> behind = hidden.counts().getBrokersList().stream().filter(each -> each.getOutOfSync() > 0)
+        List<Integer> behind = hidden.counts().getBrokersList().stream()
+                .filter(each -> each.getOutOfSync() > 0)
                 .map(HiddenReplicas::getBrokerId).toList();
         return hidden.notice().map(problem -> new HealthFinding("hiddenTopics", severity(hidden.counts()),
                 Subject.CLUSTER, null, problem, "The other findings leave them out.",

@@ -78,6 +78,7 @@ public record ObservedGroup(String groupId, String state, boolean isRebalancing,
     /** Says how many records wait in some partitions, which is an upper bound if one has no committed offset. */
     static String waiting(List<Progress> partitions) {
         boolean isBound = partitions.stream().anyMatch(each -> each.committed() == null && each.lag() > 0);
-        return (isBound ? "up to " : "") + Wording.waiting(partitions.stream().mapToLong(Progress::lag).sum());
+        return (isBound ? "up to " : "")
+                + Wording.waiting(partitions.stream().mapToLong(Progress::lag).sum());
     }
 }

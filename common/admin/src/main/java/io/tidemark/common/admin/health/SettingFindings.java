@@ -26,7 +26,8 @@ final class SettingFindings {
     static List<HealthFinding> of(List<ObservedNode> nodes) {
         List<String> differing = nodes.stream().flatMap(each -> each.settings().values().stream())
                 // Defaults differ between releases, and with the keys that they are derived from.
-                .filter(each -> !each.isDefault() && hasEffect(each.name())).map(ConfigEntry::name).distinct().sorted()
+                .filter(each -> !each.isDefault() && hasEffect(each.name())).map(ConfigEntry::name).distinct()
+                .sorted()
                 .filter(name -> brokersByValue(name, nodes).size() > 1).toList();
         if (differing.isEmpty())
             return List.of();

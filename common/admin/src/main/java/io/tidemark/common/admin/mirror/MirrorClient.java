@@ -171,7 +171,8 @@ public record MirrorClient(MirrorTransport transport) {
                 failure = e;
             }
             mayHaveActed |= result instanceof NotAnswered
-                    || result.part(MirrorPart.class).getMirror().getErrorCode() == Errors.REQUEST_TIMED_OUT.code();
+                    || result.part(MirrorPart.class).getMirror().getErrorCode() == Errors.REQUEST_TIMED_OUT
+                            .code();
             if (!(result instanceof NotAnswered))
                 break;
         }

@@ -82,7 +82,8 @@ public record BalancePreview(BalancePlan plan, Set<Integer> stopped) {
 
         List<BrokerShare> applyTo(List<BrokerShare> shares) {
             return shares.stream().map(each -> new BrokerShare(each.broker(), each.replicas(),
-                    leaders.getOrDefault(each.broker(), 0), each.bytes(), load.getOrDefault(each.broker(), 0L)))
+                    leaders.getOrDefault(each.broker(), 0), each.bytes(),
+                    load.getOrDefault(each.broker(), 0L)))
                     .toList();
         }
     }

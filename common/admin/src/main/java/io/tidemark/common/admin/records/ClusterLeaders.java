@@ -43,7 +43,8 @@ record ClusterLeaders(ClusterClient cluster) implements SearchLeaders {
     @Override
     public Map<Node, ScanResponse> scan(Map<Node, ScanRequest> requests) throws CommandException {
         Map<Node, NodeStatusRequest> wrapped = new HashMap<>();
-        requests.forEach((leader, scan) -> wrapped.put(leader, NodeStatusRequest.newBuilder().setScan(scan).build()));
+        requests.forEach(
+                (leader, scan) -> wrapped.put(leader, NodeStatusRequest.newBuilder().setScan(scan).build()));
         Map<Node, ScanResponse> responses = new HashMap<>();
         for (var each : cluster.nodeStatusClient().ask(wrapped, STEP_TIMEOUT).entrySet())
             responses.put(each.getKey(), responseOf(each.getKey(), each.getValue()));

@@ -41,7 +41,8 @@ record DeletionReport(Map<Outcome, List<Deletion>> byOutcome) {
 
     /** @param reason why a partition has refused */
     String text(String topic, String reason) {
-        List<Deletion> gone = Stream.concat(with(Outcome.DELETED).stream(), with(Outcome.UNCONFIRMED).stream())
+        List<Deletion> gone = Stream
+                .concat(with(Outcome.DELETED).stream(), with(Outcome.UNCONFIRMED).stream())
                 .toList();
         List<String> sentences = new ArrayList<>();
         if (!gone.isEmpty())
@@ -49,7 +50,8 @@ record DeletionReport(Map<Outcome, List<Deletion>> byOutcome) {
                     gone.size(),
                     ConsoleText.count(byOutcome.values().stream().mapToInt(List::size).sum(), "partition")));
         if (byOutcome.containsKey(Outcome.UNCONFIRMED))
-            sentences.add("In " + partitions(Outcome.UNCONFIRMED) + ", not every replica has confirmed that in time,"
+            sentences.add("In " + partitions(Outcome.UNCONFIRMED)
+                    + ", not every replica has confirmed that in time,"
                     + " so one may still hold its copy; 'tidemark cluster status' shows which one is behind");
         if (byOutcome.containsKey(Outcome.UNKNOWN))
             sentences.add("In %s, the request has timed out: %s may have been deleted, or may still be"

@@ -91,7 +91,8 @@ public final class RecordDeleter {
     }
 
     /** Returns the log start offsets of those partitions whose leaders respond. */
-    private static Map<Integer, Long> starts(ClusterClient clusterClient, String topic, Set<Integer> partitions) {
+    private static Map<Integer, Long> starts(ClusterClient clusterClient, String topic,
+            Set<Integer> partitions) {
         try {
             return new LogOffsets(clusterClient)
                     .available(partitions.stream().map(each -> new TopicPartition(topic, each)).toList(),

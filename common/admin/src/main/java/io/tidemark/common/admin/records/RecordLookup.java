@@ -43,7 +43,8 @@ public final class RecordLookup {
             new ClusterLeaders(cluster).scan(unread).forEach((leader, response) -> {
                 for (ScannedRange range : response.getRangesList())
                     range.getMatchesList().forEach(
-                            each -> records.add(PartitionSearch.toRecord(topic.name(), range.getPartition(), each)));
+                            each -> records
+                                    .add(PartitionSearch.toRecord(topic.name(), range.getPartition(), each)));
                 unread.computeIfPresent(leader, (_, request) -> restOf(request, response));
             });
         }
@@ -51,8 +52,10 @@ public final class RecordLookup {
     }
 
     private static @Nullable ScanRequest restOf(ScanRequest request, ScanResponse response) {
-        List<ScanRange> rest = request.getRangesList().subList(response.getRangesCount(), request.getRangesCount());
+        List<ScanRange> rest = request.getRangesList().subList(response.getRangesCount(),
+                request.getRangesCount());
         boolean isStuck = response.getRangesList().stream().noneMatch(each -> each.getObstacle().isEmpty());
-        return rest.isEmpty() || isStuck ? null : request.toBuilder().clearRanges().addAllRanges(rest).build();
+        return rest.isEmpty() || isStuck ? null
+                : request.toBuilder().clearRanges().addAllRanges(rest).build();
     }
 }

@@ -94,7 +94,8 @@ public record SearchCursor(Uuid topicId, List<Span> spans, int unavailable) {
 
     private SearchCursor upwardsTo(ToLongFunction<Span> bound) {
         return new SearchCursor(topicId, spans.stream().map(each -> Span.of(each.partition(),
-                Math.min(each.origin(), bound.applyAsLong(each)), Math.max(each.origin(), bound.applyAsLong(each))))
+                Math.min(each.origin(), bound.applyAsLong(each)),
+                Math.max(each.origin(), bound.applyAsLong(each))))
                 .toList(), unavailable);
     }
 
@@ -117,7 +118,8 @@ public record SearchCursor(Uuid topicId, List<Span> spans, int unavailable) {
         long previousMs = 0;
         for (Span each : spans) {
             long horizonMs = each.horizonMs().orElse(previousMs);
-            text.add(each.horizonMs().isEmpty() ? "" : Long.toString(horizonMs - previousMs, Character.MAX_RADIX));
+            text.add(each.horizonMs().isEmpty() ? ""
+                    : Long.toString(horizonMs - previousMs, Character.MAX_RADIX));
             previousMs = horizonMs;
         }
         return text.toString();

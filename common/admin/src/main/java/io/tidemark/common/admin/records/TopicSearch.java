@@ -34,7 +34,8 @@ public final class TopicSearch {
     /** The most that matches may take while they wait for their turn. */
     private static final long MAX_HELD_BYTES = 4 << 20;
     private static final int MAX_NAMED = 5;
-    private static final Comparator<PartitionSearch> BY_TURN = Comparator.comparing(PartitionSearch::isOverdue)
+    private static final Comparator<PartitionSearch> BY_TURN = Comparator
+            .comparing(PartitionSearch::isOverdue)
             .thenComparingLong(PartitionSearch::rank).thenComparingInt(PartitionSearch::partition);
 
     private final SearchLeaders cluster;
@@ -73,12 +74,14 @@ public final class TopicSearch {
      */
     public List<ConsumerRecord<byte[], byte[]>> next(int max, boolean isMerged) throws CommandException {
         if (turns(isMerged).min(BY_TURN).filter(PartitionSearch::hasMatch).isEmpty())
-            step(isMerged ? Math.min(max, Math.ceilDiv(max, Math.max(1, count(PartitionSearch::needsStep))) + 1)
+            step(isMerged
+                    ? Math.min(max, Math.ceilDiv(max, Math.max(1, count(PartitionSearch::needsStep))) + 1)
                     : max);
         List<ConsumerRecord<byte[], byte[]>> records = take(max, isMerged);
         if (isMerged && !records.isEmpty())
             noteDisorder();
-        if (isMerged && partitions.values().stream().mapToLong(PartitionSearch::heldBytes).sum() > MAX_HELD_BYTES)
+        if (isMerged
+                && partitions.values().stream().mapToLong(PartitionSearch::heldBytes).sum() > MAX_HELD_BYTES)
             partitions.values().forEach(each -> each.holdAtMost(MAX_HELD_BYTES / partitions.size()));
         partitions.forEach((number, each) -> each.takeGaps(gap -> note(number, gap)));
         return records;
@@ -126,10 +129,12 @@ public final class TopicSearch {
                 ranges.computeIfAbsent(leader, _ -> new ArrayList<>()).add(each.rest());
         });
         Map<Node, ScanRequest> requests = new HashMap<>();
-        ranges.forEach((leader, all) -> requests.put(leader, request.toBuilder().setMaxMatchesPerRange(maxMatches)
-                .addAllRanges(all.stream().limit(MAX_RANGES_PER_STEP).toList()).build()));
+        ranges.forEach(
+                (leader, all) -> requests.put(leader, request.toBuilder().setMaxMatchesPerRange(maxMatches)
+                        .addAllRanges(all.stream().limit(MAX_RANGES_PER_STEP).toList()).build()));
         cluster.scan(requests)
-                .forEach((leader, response) -> onResponse(response, Objects.requireNonNull(ranges.get(leader))));
+                .forEach((leader, response) -> onResponse(response,
+                        Objects.requireNonNull(ranges.get(leader))));
     }
 
     private void onResponse(ScanResponse response, List<ScanRange> asked) {

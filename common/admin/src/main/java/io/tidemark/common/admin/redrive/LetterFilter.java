@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param key the key of the record; null for all
  * @param isKeyExact whether the key stands only for its own bytes, as in the stored progress of release 1.2.0
  */
-public record LetterFilter(Set<String> topics, @Nullable String reason, @Nullable TypedKey key, boolean isKeyExact) {
+public record LetterFilter(Set<String> topics, @Nullable String reason, @Nullable TypedKey key,
+        boolean isKeyExact) {
     public LetterFilter(Set<String> topics, @Nullable String reason, @Nullable String key) {
         this(topics, reason, key == null ? null : new TypedKey(key), false);
     }

@@ -81,7 +81,8 @@ public final class RegistryTransport implements RegistryExchange {
                 mayHaveArrived |= !isUnsent(e) && !(e instanceof SSLHandshakeException);
                 if (++failures == addresses.size())
                     throw new CommandException(unreachable(e) + "; "
-                            + (mayHaveArrived && isChange(method, path) ? "the change may have taken effect" : remedy(e)),
+                            + (mayHaveArrived && isChange(method, path) ? "the change may have taken effect"
+                                    : remedy(e)),
                             e);
             }
         }

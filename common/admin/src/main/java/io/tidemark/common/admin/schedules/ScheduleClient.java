@@ -279,7 +279,8 @@ public final class ScheduleClient {
                 Deque<Integer> left = Objects.requireNonNull(unasked.get(leader));
                 SchedulesPart part = result.part(SchedulesPart.class);
                 if (part.hasScheduleListing()) {
-                    add(left.removeFirst(), part.getScheduleListing(), request.getCountedTargetsList(), overview);
+                    add(left.removeFirst(), part.getScheduleListing(), request.getCountedTargetsList(),
+                            overview);
                 } else {
                     left.forEach(each -> overview.unanswered().put(each,
                             "broker " + leader.id() + " has not answered: "

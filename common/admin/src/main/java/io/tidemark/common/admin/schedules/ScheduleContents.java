@@ -30,7 +30,8 @@ public final class ScheduleContents {
      *
      * @param query has the topic of the schedules and the size of previews
      */
-    public static Map<ScheduleLine, ConsumerRecord<byte[], byte[]>> read(ClusterClient cluster, ScanRequest query,
+    public static Map<ScheduleLine, ConsumerRecord<byte[], byte[]>> read(ClusterClient cluster,
+            ScanRequest query,
             List<ScheduleLine> schedules) throws CommandException {
         Map<ScheduleLine, ConsumerRecord<byte[], byte[]>> contents = new HashMap<>();
         if (schedules.isEmpty())
@@ -39,7 +40,8 @@ public final class ScheduleContents {
             for (ConsumerRecord<byte[], byte[]> record : RecordLookup.read(cluster, query, schedules.stream()
                     .collect(groupingBy(ScheduleLine::partition, mapping(ScheduleLine::offset, toList())))))
                 schedules.stream()
-                        .filter(each -> each.partition() == record.partition() && each.offset() == record.offset())
+                        .filter(each -> each.partition() == record.partition()
+                                && each.offset() == record.offset())
                         .forEach(each -> contents.put(each, withTargetKey(record)));
         } catch (CommandException e) {
             if (!(e.getCause() instanceof AuthorizationException))
@@ -51,7 +53,8 @@ public final class ScheduleContents {
     private static ConsumerRecord<byte[], byte[]> withTargetKey(ConsumerRecord<byte[], byte[]> schedule) {
         Header key = schedule.headers().lastHeader(ScheduleHeaders.TARGET_KEY);
         return key == null ? schedule
-                : new ConsumerRecord<>(schedule.topic(), schedule.partition(), schedule.offset(), schedule.timestamp(),
+                : new ConsumerRecord<>(schedule.topic(), schedule.partition(), schedule.offset(),
+                        schedule.timestamp(),
                         schedule.timestampType(), key.value() == null ? -1 : key.value().length,
                         schedule.serializedValueSize(), key.value(), schedule.value(), schedule.headers(),
                         Optional.empty());

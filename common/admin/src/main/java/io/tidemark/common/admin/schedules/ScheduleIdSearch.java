@@ -29,7 +29,8 @@ import org.apache.kafka.common.utils.Utils;
  * Finds the id that a user means. Ids are bytes, but the same JSON has many spellings, and each of them may belong to
  * another partition. The typed bytes always win, and no other spelling is chosen unless it is the only one found.
  */
-record ScheduleIdSearch(ScheduleClient schedules, ClusterClient cluster, TopicDescription topic, Clock clock) {
+record ScheduleIdSearch(ScheduleClient schedules, ClusterClient cluster, TopicDescription topic,
+        Clock clock) {
     private static final int SEARCH_TIMEOUT_MS = 10_000;
     private static final int MAX_SPELLINGS = 100;
     private static final Pattern BASE64 = Pattern.compile(
@@ -53,9 +54,11 @@ record ScheduleIdSearch(ScheduleClient schedules, ClusterClient cluster, TopicDe
         for (ByteBuffer each : others)
             schedules.find(Utils.toArray(each)).ifPresent(pending::add);
         if (pending.size() > 1)
-            throw new CommandException("Several pending schedules have this id in other spellings; name each exactly: "
-                    + ConsoleText.sanitize(
-                            String.join(" ", pending.stream().map(each -> ShellWord.of(each.idText())).toList())));
+            throw new CommandException(
+                    "Several pending schedules have this id in other spellings; name each exactly: "
+                            + ConsoleText.sanitize(
+                                    String.join(" ", pending.stream().map(each -> ShellWord.of(each.idText()))
+                                            .toList())));
         return pending.isEmpty() ? exact : Utils.toArray(pending.getFirst().id());
     }
 
@@ -64,7 +67,8 @@ record ScheduleIdSearch(ScheduleClient schedules, ClusterClient cluster, TopicDe
         ScheduleOverview listed = schedules.earliest(ScheduleClient.MAX_LISTED);
         if (!listed.unanswered().isEmpty())
             throw new CommandException(listed.warnings().getFirst());
-        listed.earliest().stream().map(ScheduleLine::id).filter(key::matches).limit(MAX_SPELLINGS).forEach(ids::add);
+        listed.earliest().stream().map(ScheduleLine::id).filter(key::matches).limit(MAX_SPELLINGS)
+                .forEach(ids::add);
         try {
             if (listed.earliest().size() == ScheduleClient.MAX_LISTED)
                 addLogged(typed, key, ids);
@@ -78,7 +82,8 @@ record ScheduleIdSearch(ScheduleClient schedules, ClusterClient cluster, TopicDe
         TopicSearch search = new TopicSearch(cluster,
                 ScanRequest.newBuilder().setTopic(topic.name()).setPreviewBytes(ScheduleLine.MAX_ID_BYTES)
                         .setFilter(SearchFilters.of(typed, false, null, null, null)).build(),
-                new SearchBounds(Position.End.EARLIEST, Position.End.LATEST, true, IsolationLevel.READ_UNCOMMITTED)
+                new SearchBounds(Position.End.EARLIEST, Position.End.LATEST, true,
+                        IsolationLevel.READ_UNCOMMITTED)
                         .resolve(cluster, topic, TopicPartitions.of(topic), _ -> {}),
                 _ -> {});
         long deadlineMs = clock.monotonicMs() + SEARCH_TIMEOUT_MS;
@@ -86,7 +91,8 @@ record ScheduleIdSearch(ScheduleClient schedules, ClusterClient cluster, TopicDe
             if (clock.monotonicMs() > deadlineMs || ids.size() > MAX_SPELLINGS)
                 throw new CommandException("No schedule with exactly this id is pending,"
                         + " and the topic is too large to check all other spellings of its JSON");
-            search.next(MAX_SPELLINGS, false).stream().map(each -> ByteBuffer.wrap(each.key())).filter(key::matches)
+            search.next(MAX_SPELLINGS, false).stream().map(each -> ByteBuffer.wrap(each.key()))
+                    .filter(key::matches)
                     .forEach(ids::add);
         }
     }

@@ -40,8 +40,9 @@ public record StrandedSchedules(List<ScheduleOverview> sources, String failure) 
                         pending(source.pending())));
             source.pendingByTarget().forEach((target, count) -> {
                 if (!isDeleted && count > 0 && deleted.contains(target))
-                    sentences.add("'%s' is the target of %s in '%s', which will wait for a topic of that name."
-                            .formatted(target, pending(count), source.topic()));
+                    sentences
+                            .add("'%s' is the target of %s in '%s', which will wait for a topic of that name."
+                                    .formatted(target, pending(count), source.topic()));
             });
             if (!source.unanswered().isEmpty()
                     || (!isDeleted && source.pending() > 0 && source.pendingByTarget().isEmpty()))

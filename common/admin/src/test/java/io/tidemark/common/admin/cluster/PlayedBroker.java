@@ -74,7 +74,8 @@ public final class PlayedBroker implements AutoCloseable {
 
     private ByteBuffer respond(ByteBuffer request) {
         RequestHeader header = RequestHeader.parse(request);
-        return RequestUtils.serialize(header.toResponseHeader().data(), header.toResponseHeader().headerVersion(),
+        return RequestUtils.serialize(header.toResponseHeader().data(),
+                header.toResponseHeader().headerVersion(),
                 respond(header, request), header.apiVersion());
     }
 

@@ -40,18 +40,21 @@ class SentChangesTest {
         changes.note("createTopics", null);
         impatient.note("createTopics", null);
         assertThat(changes.doubt(new TopicExistsException(""))).isEmpty();
-        assertThat(impatient.doubt(new TopicExistsException(""))).get().asString().contains("earlier attempt");
+        assertThat(impatient.doubt(new TopicExistsException(""))).get().asString()
+                .contains("earlier attempt");
     }
 
     @Test
     void aCommandWhoseChangeTimesOutSaysThatItMayHaveActed() throws Exception {
         DeleteTopicsResponseData late = new DeleteTopicsResponseData();
         late.responses()
-                .add(new DeletableTopicResult().setName("orders").setErrorCode(Errors.REQUEST_TIMED_OUT.code()));
+                .add(new DeletableTopicResult().setName("orders")
+                        .setErrorCode(Errors.REQUEST_TIMED_OUT.code()));
         try (PlayedBroker broker = new PlayedBroker(List.of(), ApiKeys.DELETE_TOPICS, (_, _) -> late);
                 ClusterClient client = ClusterClient.connect(Map.of("bootstrap.servers", broker.address()))) {
             assertThatThrownBy(() -> client.await(client.admin().deleteTopics(List.of("orders")).all()))
-                    .hasMessageEndingWith(ClusterClient.MAY_HAVE_ACTED).hasCauseInstanceOf(TimeoutException.class);
+                    .hasMessageEndingWith(ClusterClient.MAY_HAVE_ACTED)
+                    .hasCauseInstanceOf(TimeoutException.class);
         }
     }
 }

@@ -28,7 +28,8 @@ class ReductionTest {
             .of(new Config(List.of(new ConfigEntry("log.retention.hours", "168"))));
 
     private static Map<String, String> values(String settings) {
-        return Stream.of(settings.split(" ", -1)).filter(each -> !each.isEmpty()).map(each -> each.split("=", 2))
+        return Stream.of(settings.split(" ", -1)).filter(each -> !each.isEmpty())
+                .map(each -> each.split("=", 2))
                 .collect(Collectors.toMap(each -> each[0], each -> each[1]));
     }
 
@@ -62,10 +63,12 @@ class ReductionTest {
     @Test
     void theDefaultCanBeLowerThanATopicsOwnValue() {
         SettingLayers forEver = topic("retention.ms=-1");
-        assertThat(Reduction.between(forEver, forEver.with(DYNAMIC_TOPIC_CONFIG, Map.of(), List.of("retention.ms"))))
+        assertThat(Reduction.between(forEver,
+                forEver.with(DYNAMIC_TOPIC_CONFIG, Map.of(), List.of("retention.ms"))))
                 .containsExactly(new Expiry(WEEK_MS, NO_LIMIT));
         assertThat(SettingLayers.of(new Config(List.of(new ConfigEntry("log.retention.hours", "2"),
-                new ConfigEntry("log.retention.minutes", "3")))).find(TopicKeys.RETENTION_MS)).contains(180_000L);
+                new ConfigEntry("log.retention.minutes", "3")))).find(TopicKeys.RETENTION_MS))
+                .contains(180_000L);
     }
 
     @Test
@@ -81,7 +84,8 @@ class ReductionTest {
 
     @Test
     void agesByTimestampsAloneAndUncleanElectionsKeepLess() {
-        assertThat(setting("retention.from.arrival.enable=false", "")).containsExactly(new Expiry(WEEK_MS, NO_LIMIT));
+        assertThat(setting("retention.from.arrival.enable=false", ""))
+                .containsExactly(new Expiry(WEEK_MS, NO_LIMIT));
         assertThat(setting("retention.from.arrival.enable=false", "cleanup.policy=compact")).isEmpty();
         assertThat(setting("unclean.leader.election.enable=true", "")).containsExactly(new UncleanElection());
     }
@@ -100,11 +104,14 @@ class ReductionTest {
 
     @Test
     void aDefaultForAllBrokersReachesOnlyWhatInheritsIt() {
-        assertThat(settingForAll("log.retention.ms=30", DEFAULTS, "")).containsExactly(new Expiry(30, NO_LIMIT));
-        assertThat(settingForAll("log.cleanup.policy=compact", DEFAULTS, "")).containsExactly(new Compaction(0));
+        assertThat(settingForAll("log.retention.ms=30", DEFAULTS, ""))
+                .containsExactly(new Expiry(30, NO_LIMIT));
+        assertThat(settingForAll("log.cleanup.policy=compact", DEFAULTS, ""))
+                .containsExactly(new Compaction(0));
         assertThat(settingForAll("log.retention.ms=30", DEFAULTS, "retention.ms=1d")).isEmpty();
         assertThat(settingForAll("log.retention.ms=30",
-                DEFAULTS.with(DYNAMIC_BROKER_CONFIG, values("log.retention.ms=1d"), List.of()), "")).isEmpty();
+                DEFAULTS.with(DYNAMIC_BROKER_CONFIG, values("log.retention.ms=1d"), List.of()), ""))
+                .isEmpty();
     }
 
     @Test
@@ -113,7 +120,8 @@ class ReductionTest {
         assertThat(RecordCount.of(partitions, _ -> 0L).isNone()).isTrue();
         assertThat(RecordCount.of(partitions, _ -> RecordCounter.share(2_000, 400, 100)).text())
                 .isEqualTo("about 3,000 records");
-        assertThat(RecordCount.of(partitions, each -> each.topic().equals("a") ? Long.valueOf(0) : null).text())
+        assertThat(
+                RecordCount.of(partitions, each -> each.topic().equals("a") ? Long.valueOf(0) : null).text())
                 .isEqualTo("an unknown number of records");
     }
 }

@@ -148,7 +148,8 @@ final class ClusterFixture {
             return new ObservedNode(each.getKey(), "host-" + each.getKey() + ":9092",
                     racks.get(each.getKey() - 1),
                     fenced.contains(each.getKey()), result,
-                    dead.containsKey(each.getKey()) ? List.of() : List.of(directories.get(each.getKey())), Map.of());
+                    dead.containsKey(each.getKey()) ? List.of() : List.of(directories.get(each.getKey())),
+                    Map.of());
         }).toList();
         return new ObservedCluster("id", nodes, quorum, partitions, minInsyncReplicas, features, List.of(),
                 List.of());

@@ -47,7 +47,8 @@ class GroupDiagnosisTest {
 
     @Test
     void aGroupThatHasNeverCommittedHasNotReadEverything() {
-        assertThat(diagnose(1, false, new Progress("orders", 3, null, 2L, 9L, "m", false, null))).singleElement()
+        assertThat(diagnose(1, false, new Progress("orders", 3, null, 2L, 9L, "m", false, null)))
+                .singleElement()
                 .extracting(HealthFinding::text).asString().contains("though up to 7 records wait");
         assertThat(diagnose(0, false)).singleElement().extracting(HealthFinding::text).asString()
                 .contains("its lag is unknown").doesNotContain("read everything");

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 /** Diagnoses a cluster whose topics the client may not describe. */
 class HiddenTopicFindingsTest {
     private final ClusterFixture cluster = new ClusterFixture();
-    private final HiddenTopicCounts.Builder hidden = HiddenTopicCounts.newBuilder().setTopics(2).setPartitions(9)
+    private final HiddenTopicCounts.Builder hidden = HiddenTopicCounts.newBuilder().setTopics(2)
+            .setPartitions(9)
             .addBrokers(HiddenReplicas.newBuilder().setBrokerId(3).setReplicas(9).setLeaders(4));
 
     private ClusterDiagnosis diagnose() {
@@ -42,8 +43,10 @@ class HiddenTopicFindingsTest {
         assertThat(diagnosis.partitionSummary()).startsWith("9, 2 without leader, 7 under-replicated; 9 in");
         assertThat(diagnosis.findings().getFirst().severity()).isEqualTo(Severity.OUTAGE);
         assertThat(diagnosis.findingsAbout(3)).singleElement()
-                .matches(each -> each.code().equals("brokerStopped")).extracting(HealthFinding::text).asString()
-                .contains("It holds 9 replicas of topics that you may not describe").doesNotContain("unregister");
+                .matches(each -> each.code().equals("brokerStopped")).extracting(HealthFinding::text)
+                .asString()
+                .contains("It holds 9 replicas of topics that you may not describe")
+                .doesNotContain("unregister");
     }
 
     @Test

@@ -32,10 +32,13 @@ class SettingFindingsTest {
 
     @Test
     void whatANewBrokerLacksIsNamedWithoutMakingTheClusterUnhealthy() {
-        ConfigEntry[] usual = {set("backup.url", "s3://b"), set("backup.passphrase", null), set("num.partitions", "1")};
+        ConfigEntry[] usual = {set("backup.url", "s3://b"), set("backup.passphrase", null),
+            set("num.partitions", "1")};
 
-        List<HealthFinding> findings = SettingFindings.of(List.of(broker(1, usual), broker(2, usual), broker(4,
-                unset("backup.url", null), unset("backup.passphrase", null), unset("num.partitions", "1"))));
+        List<HealthFinding> findings = SettingFindings.of(List.of(broker(1, usual), broker(2, usual),
+                broker(4,
+                        unset("backup.url", null), unset("backup.passphrase", null),
+                        unset("num.partitions", "1"))));
 
         assertThat(findings).singleElement().extracting(HealthFinding::text).asString().contains(
                 "should be equal: backup.passphrase, backup.url.",
@@ -48,7 +51,8 @@ class SettingFindingsTest {
     void otherDefaultsUnknownKeysAndKeysWithoutEffectAreNoDifference() {
         assertThat(SettingFindings.of(List.of(
                 broker(1, unset("min.acks", "0"), set("queued.max.requests", "1")),
-                broker(2, unset("min.acks", "all"), set("queued.max.requests", "2"), set("backup.url", "s3://b")),
+                broker(2, unset("min.acks", "all"), set("queued.max.requests", "2"),
+                        set("backup.url", "s3://b")),
                 broker(3)))).isEmpty();
     }
 }

@@ -24,8 +24,9 @@ class DeletionReportTest {
     @Test
     void withoutEvidenceATimeoutLeavesTheOutcomeOpen() {
         assertThat(DeletionReport.of(DELETIONS, TIMEOUTS, Map.of(0, 0L)).text("clicks", ""))
-                .isEqualTo("In partitions 0 and 1, the request has timed out: 1,020 records may have been deleted,"
-                        + " or may still be");
+                .isEqualTo(
+                        "In partitions 0 and 1, the request has timed out: 1,020 records may have been deleted,"
+                                + " or may still be");
     }
 
     @Test

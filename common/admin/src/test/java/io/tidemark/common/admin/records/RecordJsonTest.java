@@ -126,7 +126,9 @@ class RecordJsonTest {
 
     @Test
     void theAdviceForNanIsToQuoteIt() {
-        assertThatThrownBy(() -> RecordJsonParser.parse("t", "{\"value\":{\"a\":NaN}}".getBytes(StandardCharsets.UTF_8),
-                Set.of())).hasMessageEndingWith("NaN is not a number in JSON; write it in quotes");
+        assertThatThrownBy(
+                () -> RecordJsonParser.parse("t", "{\"value\":{\"a\":NaN}}".getBytes(StandardCharsets.UTF_8),
+                        Set.of()))
+                .hasMessageEndingWith("NaN is not a number in JSON; write it in quotes");
     }
 }

@@ -13,7 +13,9 @@ class SearchCursorTest {
     void aSearchThatContinuesFromAUrlKeepsWhatItHasSkipped() throws CommandException {
         SearchCursor cursor = new SearchCursor(new Uuid(-1, 2),
                 List.of(new SearchCursor.Span(3, 10, 4, 0, 2, OptionalLong.of(1_800_000_000_000L)),
-                        SearchCursor.Span.of(4, 7, 0), new SearchCursor.Span(5, 9, 8, 0, 0, OptionalLong.of(-1))), 1);
+                        SearchCursor.Span.of(4, 7, 0),
+                        new SearchCursor.Span(5, 9, 8, 0, 0, OptionalLong.of(-1))),
+                1);
 
         SearchCursor decoded = SearchCursor.decode(cursor.encode());
 

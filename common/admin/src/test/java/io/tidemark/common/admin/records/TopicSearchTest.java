@@ -63,7 +63,8 @@ class TopicSearchTest {
             if (reportsHorizons)
                 result.setHorizonMs((range.getTo() - 1) * PARTITIONS + range.getPartition());
             for (long offset = range.getTo() - 1; offset >= range.getFrom() && scannedOffsets < limit
-                    && result.getMatchesCount() < request.getMaxMatchesPerRange(); offset--, scannedOffsets++) {
+                    && result.getMatchesCount() < request
+                            .getMaxMatchesPerRange(); offset--, scannedOffsets++) {
                 long timestamp = offset * PARTITIONS + range.getPartition();
                 result.setReached(offset);
                 if (isMatch.test(timestamp))
@@ -132,7 +133,8 @@ class TopicSearchTest {
         offlineUntilMs = 60_000;
         TopicSearch search = search(newestOf(10));
 
-        assertThat(take(search, 50)).isEqualTo(expected(10).stream().filter(each -> each % PARTITIONS > 0).toList());
+        assertThat(take(search, 50))
+                .isEqualTo(expected(10).stream().filter(each -> each % PARTITIONS > 0).toList());
         assertThat(nowMs).isLessThan(2 * PartitionSearch.PATIENCE_MS);
         assertThat(search.isWaiting()).isFalse();
         assertThat(notes).singleElement().asString().contains("without partition 0");
@@ -151,7 +153,8 @@ class TopicSearchTest {
     private static List<Long> take(TopicSearch search, int count) throws CommandException {
         List<Long> found = new ArrayList<>();
         while (found.size() < count && search.cursor().left() > 0)
-            search.next(Math.min(100, count - found.size()), true).forEach(each -> found.add(each.timestamp()));
+            search.next(Math.min(100, count - found.size()), true)
+                    .forEach(each -> found.add(each.timestamp()));
         return found;
     }
 

@@ -26,7 +26,8 @@ class TypedHeaderTest {
 
     @Test
     void aNameThatMayHideAValueIsNotWritten() throws CommandException {
-        assertThatThrownBy(TypedHeader.parse("content-type:text/plain")::toHeader).hasMessageContaining("NAME=VALUE");
+        assertThatThrownBy(TypedHeader.parse("content-type:text/plain")::toHeader)
+                .hasMessageContaining("NAME=VALUE");
         assertThat(TypedHeader.parse("none").toHeader().value()).isNull();
     }
 }

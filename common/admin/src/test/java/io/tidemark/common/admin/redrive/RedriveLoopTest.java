@@ -149,9 +149,11 @@ class RedriveLoopTest {
     @Test
     void aKeyInJsonSelectsEachSpelling() throws Exception {
         write(3);
-        List<String> keys = List.of("{\"shop\":\"Köln\"}", "{\"shop\":\"Bonn\"}", "{\"shop\": \"K\\u00f6ln\"}");
+        List<String> keys = List.of("{\"shop\":\"Köln\"}", "{\"shop\":\"Bonn\"}",
+                "{\"shop\": \"K\\u00f6ln\"}");
         originals.log(LetterFixture.ORDERS, 0, 3, IntStream.range(0, 3)
-                .mapToObj(i -> LetterFixture.record(LetterFixture.ORDERS, i, 0, keys.get(i), "v", Map.of())).toList());
+                .mapToObj(i -> LetterFixture.record(LetterFixture.ORDERS, i, 0, keys.get(i), "v", Map.of()))
+                .toList());
 
         run(null, "{ \"shop\": \"Köln\" }", Long.MAX_VALUE, MAX_METADATA);
 
@@ -162,9 +164,11 @@ class RedriveLoopTest {
     void aStoredPassThatHasComparedBytesHasNotHandledOtherSpellings() {
         for (boolean isKeyExact : List.of(true, false)) {
             RedrivePass pass = new RedrivePass(0, 9,
-                    new LetterFilter(Set.of(), null, new TypedKey("[1,2]"), isKeyExact), new OriginTopics(Map.of()));
+                    new LetterFilter(Set.of(), null, new TypedKey("[1,2]"), isKeyExact),
+                    new OriginTopics(Map.of()));
 
-            LetterFilter stored = HandledLetters.of(new HandledLetters(new HandledOffsets(0), List.of(pass)).toCommit())
+            LetterFilter stored = HandledLetters
+                    .of(new HandledLetters(new HandledOffsets(0), List.of(pass)).toCommit())
                     .passes().getFirst().filter();
 
             assertThat(stored).isEqualTo(pass.filter());

@@ -13,7 +13,8 @@ public enum KeySharing {
     /** Nodes with different values behave differently, depending on which one leads or is asked. */
     EQUAL;
 
-    private static final Pattern OWN_NAMES = Pattern.compile(String.join("|", "(node|broker)\\.id", "broker\\.rack",
+    private static final Pattern OWN_NAMES = Pattern.compile(String.join("|", "(node|broker)\\.id",
+            "broker\\.rack",
             "process\\.roles", "(advertised\\.)?listeners", "(health|metrics|http)\\.listener", "log\\.dirs?",
             "(metadata|cordoned)\\.log\\.dirs?", "controller\\.quorum\\.(voters|bootstrap\\.servers)",
             "initial\\.scram\\.credentials", "allow\\.security\\.removal", "(.*\\.)?ssl\\.key(store)?\\..*",
@@ -23,7 +24,8 @@ public enum KeySharing {
             "(controller|metadata|socket|queued|memory|config)\\..*", "max\\.connection.*",
             "log\\.dir\\..*", ".*\\.throttled\\.rate", "num\\.(shards|replica\\.fetchers)",
             ".*\\.thread.*", ".*\\.bytes\\.per\\.second",
-            ".*\\.(buffer|cache)\\..*", ".*\\.class\\.path", "http\\.allowed\\.hosts", "console\\.public\\.url",
+            ".*\\.(buffer|cache)\\..*", ".*\\.class\\.path", "http\\.allowed\\.hosts",
+            "console\\.public\\.url",
             "sasl\\.jaas\\.config", "sasl\\.oauthbearer\\.client\\.credentials\\..*"));
 
     /** Classifies a key by its name, which may have a listener's prefix, or be that of a plug-in. */

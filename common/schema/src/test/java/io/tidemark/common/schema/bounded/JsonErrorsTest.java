@@ -10,13 +10,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonErrorsTest {
     private static String reason(String text) {
-        return JsonErrors.reason(assertThrows(JsonProcessingException.class, () -> new JsonMapper().readTree(text)));
+        return JsonErrors
+                .reason(assertThrows(JsonProcessingException.class, () -> new JsonMapper().readTree(text)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"NaN", "Infinity", "-Infinity"})
     void aNumberThatJsonLacksNeedsQuotes(String number) {
-        assertThat(reason("{\"a\": " + number + "}")).isEqualTo(number + " is not a number in JSON; write it in quotes");
+        assertThat(reason("{\"a\": " + number + "}"))
+                .isEqualTo(number + " is not a number in JSON; write it in quotes");
     }
 
     @ParameterizedTest

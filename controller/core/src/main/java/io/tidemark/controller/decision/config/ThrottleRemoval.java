@@ -1,8 +1,8 @@
 package io.tidemark.controller.decision.config;
 
+import io.tidemark.common.config.DynamicBrokerConfig;
+import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.BalanceKeys;
-import io.tidemark.common.config.key.ConfigKey;
-import io.tidemark.common.config.key.Parsed;
 import io.tidemark.common.config.key.ThrottleKeys;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -14,6 +14,7 @@ import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.Sweep;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ public final class ThrottleRemoval implements Sweep {
     /** The time between two checks whether it is due. */
     public static final long INTERVAL_MS = 2_000;
 
-    private static final ConfigKey<Boolean> REQUEST = BalanceKeys.REPLICATION_THROTTLE_AUTO_REMOVE;
+    private static final String REQUEST = BalanceKeys.REPLICATION_THROTTLE_AUTO_REMOVE.name();
     private static final List<String> LISTS = List.of(TopicKeys.LEADER_REPLICATION_THROTTLED_REPLICAS.name(),
             TopicKeys.FOLLOWER_REPLICATION_THROTTLED_REPLICAS.name());
     private static final List<String> RATES = List.of(ThrottleKeys.LEADER_REPLICATION_THROTTLED_RATE.name(),
@@ -44,25 +45,26 @@ public final class ThrottleRemoval implements Sweep {
 
         /** Returns null if no removal is due. */
         @SuppressWarnings("ReferenceEquality") // The metadata that did not change is the same object.
-        public @Nullable Sweep check(ClusterImage image) {
+        public @Nullable Sweep check(NodeConfig file, ClusterImage image) {
             TopicsImage before = lastChecked;
-            lastChecked = isWanted(image) ? image.topics() : null;
+            lastChecked = isWanted(file, image) ? image.topics() : null;
             return lastChecked != null && lastChecked == before ? new ThrottleRemoval() : null;
         }
     }
 
     private ThrottleRemoval() {}
 
-    private static boolean isWanted(ClusterImage image) {
-        String text = image.configs().of(ConfigResource.CLUSTER_DEFAULT).value(REQUEST.name());
-        return text != null && REQUEST.parse(text) instanceof Parsed.Good<Boolean>(Boolean isSet) && isSet
+    private static boolean isWanted(NodeConfig file, ClusterImage image) {
+        DynamicBrokerConfig config = new DynamicBrokerConfig(file, Map.of(),
+                image.configs().of(ConfigResource.CLUSTER_DEFAULT).values());
+        return config.dynamicValue(BalanceKeys.REPLICATION_THROTTLE_AUTO_REMOVE).orElse(false)
                 && image.topics().counts().reassigning() == 0;
     }
 
     @Override
     public List<MetadataRecord> step(ClusterImage image, DecisionContext context) {
         isDone = true;
-        if (!isWanted(image))
+        if (!isWanted(context.config(), image))
             return List.of();
         List<MetadataRecord> lists = deletions(image, ConfigResourceType.TOPIC, LISTS).limit(MAX_CHANGES + 1L)
                 .toList();
@@ -72,7 +74,7 @@ public final class ThrottleRemoval implements Sweep {
         // Without any list, the rates are not those of a reassignment.
         Stream<MetadataRecord> rates = lists.isEmpty() ? Stream.empty()
                 : deletions(image, ConfigResourceType.BROKER, RATES);
-        MetadataRecord request = deletion(ConfigResource.CLUSTER_DEFAULT, List.of(REQUEST.name()));
+        MetadataRecord request = deletion(ConfigResource.CLUSTER_DEFAULT, List.of(REQUEST));
         return Stream.of(lists.stream(), rates, Stream.of(request)).flatMap(Function.identity()).toList();
     }
 

@@ -88,7 +88,8 @@ record LongestLogElection(ClusterImage image, ReplicaEligibility eligibility, Re
         List<LogEnd> best = mostComplete(eligible.stream().map(this::reportOf).toList());
         int leader = best.contains(endOf(first)) ? first
                 : eligible.stream().filter(id -> best.contains(endOf(id))).findFirst().orElseThrow();
-        return reported.stream().filter(id -> !elr.contains(id) && surpasses(was, reportOf(id), reportOf(leader)))
+        return reported.stream()
+                .filter(id -> !elr.contains(id) && surpasses(was, reportOf(id), reportOf(leader)))
                 .max(Comparator.comparing(this::reportOf, BY_LENGTH)).orElse(leader);
     }
 

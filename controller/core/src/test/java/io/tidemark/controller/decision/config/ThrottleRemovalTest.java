@@ -36,7 +36,7 @@ class ThrottleRemovalTest {
     }
 
     private void check() {
-        Sweep sweep = trigger.check(image);
+        Sweep sweep = trigger.check(ClusterImages.context().config(), image);
         while (sweep != null && !sweep.isDone()) {
             for (MetadataRecord each : sweep.step(image, ClusterImages.context()))
                 image = image.replay(each);
@@ -54,7 +54,8 @@ class ThrottleRemovalTest {
         request();
         check();
         check();
-        assertThat(image.topics().names()).filteredOn(each -> configs(ConfigResource.topic(each)).containsKey(LIST))
+        assertThat(image.topics().names())
+                .filteredOn(each -> configs(ConfigResource.topic(each)).containsKey(LIST))
                 .containsExactly("whole");
         assertThat(configs(ConfigResource.topic("moved-0"))).containsOnlyKeys("retention.ms");
         assertThat(configs(ConfigResource.broker(1))).isEmpty();

@@ -49,13 +49,16 @@ class AccessPageCases extends PageCases {
         cluster.grant("rita", AclOperation.READ, ResourceType.GROUP, "of-rita");
         cluster.grant("*", AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, "of-all");
         assertThat(browser.open("users?q=rita").reloadUntil("rita SCRAM").click("Rights")
-                .reloadUntil("of-rita", "of-all * for all users").text()).doesNotContain("ritas", "no SCRAM user");
+                .reloadUntil("of-rita", "of-all * for all users").text())
+                .doesNotContain("ritas", "no SCRAM user");
     }
 
     @Test
     void whatWouldApplyToNobodyIsRefusedOrCorrected() {
-        browser.open("acl-add").fill("Principal", "user:nils").fill("Name", "of-nils").click("Read").click("Add")
-                .await("'user:nils' matches no client").fill("Principal", "nils ").fill("From host", "localhost")
+        browser.open("acl-add").fill("Principal", "user:nils").fill("Name", "of-nils").click("Read")
+                .click("Add")
+                .await("'user:nils' matches no client").fill("Principal", "nils ")
+                .fill("From host", "localhost")
                 .click("Add").await("The host matches no client").fill("From host", "*").click("Add")
                 .await("apply to User:nils.", "There is no SCRAM user 'nils'");
         browser.open("quota-set").fill("User", "User:nils ").fill("Limit", "5MB").click("Save")

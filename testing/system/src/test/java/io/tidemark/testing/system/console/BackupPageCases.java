@@ -57,15 +57,17 @@ class BackupPageCases extends PageCases {
         try {
             browser.click("Make a point now").await("The backup is failing",
                     "Problem Failed to make a restore point").until("the error of the button",
-                            () -> !browser.script("return document.querySelector('#outcome').textContent").isEmpty());
+                            () -> !browser.script("return document.querySelector('#outcome').textContent")
+                                    .isEmpty());
         } finally {
             Files.delete(cluster.backups);
             Files.move(away, cluster.backups);
         }
         // Not by the button, which would load the page again.
         assertThat(cluster.run(ConsoleCluster.ADMIN, "backup", "create").exitCode()).isZero();
-        browser.until("the finding and the error to go", () -> !browser.text().contains("The backup is failing")
-                && browser.script("return document.querySelector('#outcome').textContent").isEmpty());
+        browser.until("the finding and the error to go",
+                () -> !browser.text().contains("The backup is failing")
+                        && browser.script("return document.querySelector('#outcome').textContent").isEmpty());
     }
 
     @Test

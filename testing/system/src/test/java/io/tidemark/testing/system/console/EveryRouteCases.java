@@ -78,7 +78,8 @@ class EveryRouteCases extends PageCases {
         cluster.addUser(name);
         Uuid id = cluster.admin.describeTopics(List.of(name)).allTopicNames().get().get(name).topicId();
         Map<String, String> parameters = new HashMap<>(Map.of("id", id.toString(), "cursor",
-                new SearchCursor(id, List.of(new SearchCursor.Span(0, 0, 1, 2, 0, OptionalLong.empty())), 0).encode(),
+                new SearchCursor(id, List.of(new SearchCursor.Span(0, 0, 1, 2, 0, OptionalLong.empty())), 0)
+                        .encode(),
                 "key-format", "TEXT", "value-format", "TEXT", "type", "TOPIC", "operation", "ALL", "pattern",
                 "LITERAL", "permission", "ALLOW", "host", "*", "principal", "User:nobody"));
         parameters.putAll(Map.of("partition", "0", "offset", "0", "partitions", "2", "value", "1000", "to",

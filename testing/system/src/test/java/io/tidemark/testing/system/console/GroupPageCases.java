@@ -98,7 +98,8 @@ class GroupPageCases extends PageCases {
         browser.open("groups?q=lagging").await("Behind lagging-a").click("Lag").await("Behind lagging-b")
                 .click("lagging-b").click("Reset lagged-0").fill("Position", "latest").click("Preview")
                 .await("skips 3").fill("Position", "1");
-        assertThat(browser.text()).as("the preview of another position").doesNotContain("skips", "To confirm");
+        assertThat(browser.text()).as("the preview of another position").doesNotContain("skips",
+                "To confirm");
         browser.click("Preview")
                 .await("lagged-0 0 1 skips 1").confirm("lagging-b").click("Reset offsets")
                 .await("Reset 1 partition", "lagged 0 1 3 2");

@@ -41,7 +41,8 @@ class HiddenStateCases extends PageCases {
         cluster.createTopic("unread", 2);
         cluster.produce("unread", "a", "b", "c");
         Map<String, Object> settings = cluster.settings(ConsoleCluster.ADMIN);
-        settings.putAll(Map.of("group.id", "hanging", "auto.offset.reset", "earliest", "enable.auto.commit", false));
+        settings.putAll(
+                Map.of("group.id", "hanging", "auto.offset.reset", "earliest", "enable.auto.commit", false));
         try (KafkaConsumer<String, String> member = new KafkaConsumer<>(settings, new StringDeserializer(),
                 new StringDeserializer())) {
             member.subscribe(List.of("unread"));

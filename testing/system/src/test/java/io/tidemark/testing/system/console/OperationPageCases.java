@@ -100,8 +100,9 @@ class OperationPageCases extends PageCases {
     }
 
     private ClusterClient connect() throws CommandException {
-        return ConnectionOptions.of(null, null).connect(cluster.settings(ConsoleCluster.ADMIN).entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().toString())));
+        return ConnectionOptions.of(null, null)
+                .connect(cluster.settings(ConsoleCluster.ADMIN).entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().toString())));
     }
 
     @Test

@@ -90,7 +90,8 @@ class ReadingPageCases extends PageCases {
         cluster.createTopic("set", 1);
 
         browser.open("topic-configs?name=set")
-                .await("segment.bytes 1 GiB 1073741824", "scheduler.pause", "confluent.value.schema.validation")
+                .await("segment.bytes 1 GiB 1073741824", "scheduler.pause",
+                        "confluent.value.schema.validation")
                 .fill("Filter", "never")
                 .until("the filter", () -> !browser.text().contains("segment.bytes"))
                 .await("flush.ms never 9223372036854775807").open("broker-configs?q=log.retention.hours")

@@ -51,7 +51,8 @@ class RecordPageCases extends PageCases {
                 sessionStorage.sent = 0;
                 document.addEventListener('htmx:beforeSend', () => sessionStorage.sent++);
                 addEventListener('beforeunload', () => lastClicked.form.requestSubmit());""");
-        browser.fill("Key", "k" + Keys.ENTER).fill("Value", "typed later").click("Send").await("Wrote offset 0",
+        browser.fill("Key", "k" + Keys.ENTER).fill("Value", "typed later").click("Send").await(
+                "Wrote offset 0",
                 "typed later");
         assertThat(browser.script("return sessionStorage.sent")).isEqualTo("1");
     }

@@ -89,7 +89,8 @@ class SchedulePageCases extends PageCases {
 
         assertThat(cluster.run("wanda", "schedules", "cancel", "dunning", "[ 1, 2 ]").err())
                 .contains("'[1,2]'", "'[1, 2]'");
-        assertThat(cluster.run("wanda", "schedules", "cancel", "dunning", "{\"to\":\"Köln\"}", "[1, 2]").exitCode())
+        assertThat(cluster.run("wanda", "schedules", "cancel", "dunning", "{\"to\":\"Köln\"}", "[1, 2]")
+                .exitCode())
                 .isZero();
         assertThat(cluster.run("wanda", "schedules", "list", "dunning").out()).contains("[1,2]", "1 pending");
     }

@@ -29,7 +29,8 @@ class SearchPageCases extends PageCases {
             for (int i = 0; i < 274; i++) {
                 String json = "{\"n\":%d,\"city\":\"%s\"}".formatted(i, i % 2 == 0 ? "K\\u00f6ln" : "Bonn");
                 var _ = producer.send(
-                        new ProducerRecord<>("sought", i / 20 % 6, startMs + i, null, i == 1 ? "no json" : json));
+                        new ProducerRecord<>("sought", i / 20 % 6, startMs + i, null,
+                                i == 1 ? "no json" : json));
             }
         }
         List<Integer> newestFirst = IntStream.range(0, 137).mapToObj(each -> 2 * each).toList().reversed();
@@ -44,8 +45,10 @@ class SearchPageCases extends PageCases {
         assertThat(download("sven", "CSV").headers().firstValue("Content-Disposition").orElseThrow())
                 .endsWith("sought-incomplete.csv");
         assertThat(download(ConsoleCluster.NOBODY, "Export JSON").statusCode()).isEqualTo(403);
-        assertThat(numbers(cluster.run("sven", "search", "sought", "--text", "Köln", "--newest-first", "--max", "50")
-                .out())).isEqualTo(newestFirst.subList(0, 50));
+        assertThat(numbers(
+                cluster.run("sven", "search", "sought", "--text", "Köln", "--newest-first", "--max", "50")
+                        .out()))
+                .isEqualTo(newestFirst.subList(0, 50));
 
         browser.open("records?topic=sought&field=city%3DK%C3%B6ln").await("50 records").click("Export JSON")
                 .await("The export may lack matches", "Skipped offset 1 of partition 0");
@@ -59,9 +62,10 @@ class SearchPageCases extends PageCases {
                 {"type":"record","name":"R","fields":[
                   {"name":"price","type":{"type":"bytes","logicalType":"decimal","precision":9,"scale":2}},
                   {"name":"note","type":"string"}]}""");
-        cluster.call(ConsoleCluster.ADMIN, "POST", "produce?topic=priced", Href.to("").with("key-format", "TEXT")
-                .with("value-format", "SCHEMA").with("headers", "content-type: application/avro")
-                .with("value", "{\"price\":12.5,\"note\":\"" + "x".repeat(20_000) + "\"}").query());
+        cluster.call(ConsoleCluster.ADMIN, "POST", "produce?topic=priced",
+                Href.to("").with("key-format", "TEXT")
+                        .with("value-format", "SCHEMA").with("headers", "content-type: application/avro")
+                        .with("value", "{\"price\":12.5,\"note\":\"" + "x".repeat(20_000) + "\"}").query());
 
         browser.open("records?topic=priced&field=price%3D12.5&header=content-type%3Dapplication/avro")
                 .await("1 record. Covered all 1", "{\"price\":\"12.50\",\"note\":\"xxx");
@@ -69,7 +73,8 @@ class SearchPageCases extends PageCases {
 
     private HttpResponse<String> download(String user, String link) throws Exception {
         return cluster.call(user, "GET",
-                browser.script("return [...document.links].find(each => each.text === '" + link + "').href"), "");
+                browser.script("return [...document.links].find(each => each.text === '" + link + "').href"),
+                "");
     }
 
     private static List<Integer> numbers(String text) {

@@ -62,11 +62,15 @@ class TopicPageCases extends PageCases {
         cluster.createTopic("aging", 1);
         cluster.produce("aging", "a", "b", "c");
         String effect = "retention.ms: 7 days → 30 milliseconds; deletes about 3 records";
-        assertThat(configs("set --topic aging retention.ms=30").err()).contains("Nothing was changed: " + effect);
-        assertThat(configs("set --topic aging retention.bytes=0").err()).contains("about 3 records; add --yes");
+        assertThat(configs("set --topic aging retention.ms=30").err())
+                .contains("Nothing was changed: " + effect);
+        assertThat(configs("set --topic aging retention.bytes=0").err())
+                .contains("about 3 records; add --yes");
         assertThat(configs("set --all-brokers log.retention.ms=30 --dry-run").err())
-                .contains("log.retention.ms: 7 days → 30 milliseconds; deletes about").doesNotContain("may delete");
-        assertThat(configs("set --topic aging retention.ms=6d --dry-run").err()).contains("deletes no records yet");
+                .contains("log.retention.ms: 7 days → 30 milliseconds; deletes about")
+                .doesNotContain("may delete");
+        assertThat(configs("set --topic aging retention.ms=6d --dry-run").err())
+                .contains("deletes no records yet");
 
         browser.open("topic-config?name=aging&key=retention.ms").fill("retention.ms", "30").click("Save")
                 .await(effect).confirm("aging");

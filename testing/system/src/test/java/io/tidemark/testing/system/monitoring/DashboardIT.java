@@ -31,7 +31,8 @@ class DashboardIT {
     /** Panels of what the clients do in this test; elsewhere 0 is a good value. */
     private static final List<String> BUSY = List.of("Nodes that answer", "Active controllers",
             "Records written",
-            "Bytes written", "Bytes read", "Requests", "Members", "Backlog", "Size of topics", "Partitions led",
+            "Bytes written", "Bytes read", "Requests", "Members", "Backlog", "Size of topics",
+            "Partitions led",
             "Replication", "CPU", "Connections", "Open files");
 
     @TempDir
@@ -59,7 +60,8 @@ class DashboardIT {
             String bootstrap = cluster.nodes().bootstrapServers();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
                 admin.createTopics(List.of(new NewTopic("orders", 3, (short) 3))).all().get();
-                admin.alterShareGroupOffsets("workers", Map.of(new TopicPartition("orders", 0), 0L)).all().get();
+                admin.alterShareGroupOffsets("workers", Map.of(new TopicPartition("orders", 0), 0L)).all()
+                        .get();
             }
             try (SteadyProducer producer = new SteadyProducer(bootstrap, "orders", 3,
                     SteadyProducer.DEFAULT_REQUEST_TIMEOUT_MS);

@@ -88,7 +88,8 @@ class MonitoringFilesIT {
                     Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0))).all().get();
             admin.alterShareGroupOffsets("workers", Map.of(new TopicPartition("orders", 0), 0L)).all().get();
             admin.alterConsumerGroupOffsets(RedriveGroup.of("workers"),
-                    Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0, RedriveGroup.MARK))).all()
+                    Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0, RedriveGroup.MARK)))
+                    .all()
                     .get();
         }
     }

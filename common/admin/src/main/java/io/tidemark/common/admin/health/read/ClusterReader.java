@@ -104,7 +104,8 @@ public final class ClusterReader {
         List<ObservedLetters> letters = topics != null ? List.of()
                 : new DeadLetterReader(clusterClient).readAll(partitions, allRespond, unread);
         return new ObservedCluster(clusterClient.await(cluster.clusterId()),
-                nodes(statuses, directories(responsive), settings), quorum, partitions, minInsyncReplicas, features,
+                nodes(statuses, directories(responsive), settings), quorum, partitions, minInsyncReplicas,
+                features,
                 letters, unread);
     }
 
@@ -124,7 +125,8 @@ public final class ClusterReader {
     }
 
     private static List<ObservedNode> nodes(Map<Node, NodeStatusResult> statuses,
-            Map<Integer, List<ObservedDirectory>> directories, Map<Integer, Map<String, ConfigEntry>> settings) {
+            Map<Integer, List<ObservedDirectory>> directories,
+            Map<Integer, Map<String, ConfigEntry>> settings) {
         return statuses.entrySet().stream()
                 .map(each -> new ObservedNode(each.getKey().id(),
                         each.getKey().host() + ":" + each.getKey().port(),
@@ -159,11 +161,13 @@ public final class ClusterReader {
         if (brokers.size() < 2)
             return settings;
         admin.describeConfigs(
-                brokers.stream().map(each -> new ConfigResource(ConfigResource.Type.BROKER, each.idString())).toList(),
+                brokers.stream().map(each -> new ConfigResource(ConfigResource.Type.BROKER, each.idString()))
+                        .toList(),
                 new DescribeConfigsOptions().timeoutMs(DIRECTORIES_TIMEOUT_MS)).values()
                 .forEach((broker, future) -> orNothing(future).ifPresent(config -> settings.put(
                         Integer.valueOf(broker.name()),
-                        config.entries().stream().filter(each -> KeySharing.of(each.name()) == KeySharing.EQUAL)
+                        config.entries().stream()
+                                .filter(each -> KeySharing.of(each.name()) == KeySharing.EQUAL)
                                 .collect(Collectors.toMap(ConfigEntry::name, each -> each)))));
         return settings;
     }

@@ -39,6 +39,8 @@ public final class AclPages {
             .copyOf(EnumSet.complementOf(EnumSet.of(AclOperation.UNKNOWN, AclOperation.ANY)));
 
     /**
+     * The ACLs, or those that apply to one principal.
+     *
      * @param principal whose rights are shown; empty for all ACLs
      * @param warnings why that principal may be nobody's
      */

@@ -29,6 +29,8 @@ import java.util.Map;
 /** Lists and cancels the schedules of a topic. An address has an id in base64, since it may be any bytes. */
 public final class SchedulePages {
     /**
+     * The earliest pending schedules of a topic.
+     *
      * @param contents the keys and values that the user may read
      * @param isSearch whether the overview has only the schedule with one id, and the counts of its partition
      */

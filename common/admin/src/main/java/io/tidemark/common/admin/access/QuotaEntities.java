@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterClientQuotasOptions;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -102,8 +101,8 @@ public final class QuotaEntities {
         } catch (CommandException e) {
             return List.of(e.getMessage() + ".");
         }
-        return UserNames.warnings(cluster,
-                Stream.ofNullable(entity.entries().get(ClientQuotaEntity.USER)).toList());
+        String user = entity.entries().get(ClientQuotaEntity.USER);
+        return user == null ? List.of() : UserNames.warnings(cluster, List.of(user));
     }
 
     /** Describes an entity as a part of a sentence, such as "user ann, each client". */

@@ -23,6 +23,8 @@ public record SettingsEffect(List<Transition> transitions, List<Consequence> con
     public record Transition(String key, String before, String after) {}
 
     /**
+     * One way in which less is kept.
+     *
      * @param text the rest of a sentence about the change, such as "deletes about 3,000 records"
      * @param isLoss whether data that exists now would be gone for good, or might be
      */

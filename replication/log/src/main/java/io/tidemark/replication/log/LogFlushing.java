@@ -36,6 +36,8 @@ public final class LogFlushing {
     private @Nullable LogFlush last;
     /** Invariant: true whenever a power failure could leave {@link LogMarker#SYNCED} on the disk. */
     private volatile boolean isMarked;
+    /** Whether the marker came too late for the sync of the log's creation, so that it needs a flush. */
+    private boolean isMarkerUnsynced;
 
     LogFlushing(SegmentFiles files, SegmentList segments, OffsetBounds offsets, LogAvailability availability,
             UnsyncedChanges unsynced, AbortedTransactions aborted, LogProducers producers,
@@ -90,7 +92,7 @@ public final class LogFlushing {
             return 0;
         long unflushed = offsets.logEndOffset() - offsets.recoveryPoint();
         // Commits sync the records of a tail. Only its marker needs a flush first.
-        if (unflushed <= 0 || (isMarked && files.environment().hasTails()))
+        if (unflushed <= 0 || (isMarked && !isMarkerUnsynced && files.environment().hasTails()))
             return NEVER;
         LogConfig.Flushing flushing = config.get().flushing();
         if (unflushed >= flushing.messages())
@@ -131,7 +133,7 @@ public final class LogFlushing {
 
     /**
      * Creates a flush that only sets the marker of a log whose records are all flushed. It syncs nothing, so that thousands
-     * of new partitions cost no sync: a marker that a power failure takes only delays an election.
+     * of new partitions cost no sync. The marker becomes durable with the first records.
      */
     LogFlush prepareMarker() {
         isMarked = true;
@@ -204,6 +206,7 @@ public final class LogFlushing {
         aborted.countsWritten(flush.abortedCounts());
         if (flush.marking() == Marking.CLEAR)
             isMarked = false;
+        isMarkerUnsynced = flush.marking() == Marking.SET_UNSYNCED && !unsynced.creation().awaitsSync();
         if (!unsynced.completeFlush(flush.changes()) || flush.marking() == Marking.SET_UNSYNCED)
             return;
         offsets.advanceDecidedUpTo(flush.decidedUpTo());

@@ -18,13 +18,21 @@ public final class UnsyncedCreation {
     /** Null if nothing is left to sync. */
     private volatile @Nullable Path topicIdFile;
 
+    private volatile boolean hasSyncBegun;
+
     UnsyncedCreation(Disk disk) {
         this.disk = disk;
     }
 
     /** Called before the log is used, if it is new or no earlier process is known to have synced it. */
     public void begin(Path topicIdFile) {
+        hasSyncBegun = false;
         this.topicIdFile = topicIdFile;
+    }
+
+    /** Returns whether {@link #sync} is still to come, and so covers every name that the directory has now. */
+    boolean awaitsSync() {
+        return topicIdFile != null && !hasSyncBegun;
     }
 
     /** Makes the log survive a power failure, without its records. Blocks the first time. */
@@ -32,6 +40,7 @@ public final class UnsyncedCreation {
         Path file = topicIdFile;
         if (file == null)
             return;
+        hasSyncBegun = true;
         Path directory = Objects.requireNonNull(file.getParent());
         syncTopicId();
         disk.syncDirectory(directory);

@@ -101,6 +101,20 @@ class JournalTest {
     // ---- offsets
 
     @Test
+    void aMarkerThatComesAfterTheFirstCommitIsSynced() throws Exception {
+        JournaledNode.OpenLog late = node.open(1, () -> {});
+        LogFlush marking = node.shard.call(() -> late.log.flushing().prepareMarker());
+        append(late, 10);
+        marking.run();
+        assertThat(disk.snapshot(1).names(late.log.directory())).doesNotContain("synced");
+
+        node.shard.execute(() -> late.log.flushing().completed(marking));
+        append(late, 10);
+
+        assertThat(disk.snapshot(1).names(late.log.directory())).contains("synced");
+    }
+
+    @Test
     void aRecordIsReadFromMemoryThenDurableInTheJournalAndLaterInItsSegment() throws IOException {
         long size = disk.size(SEGMENT);
         ByteBuffer batch = node.shard.call(() -> log.append(100));

@@ -53,8 +53,13 @@ record PartitionRules(ReplicaEligibility eligibility, TopicReplicationConfig con
             leader = longestLog.leader(was, assignment.replicas(), last, mayWait);
         else if (requested.electUnclean() || (isr.isEmpty() && config.allowUncleanElection()))
             leader = leaderAtAnyPrice(was, requested, assignment.replicas());
-        return leader == NO_LEADER ? leaderless
-                : new PartitionState(assignment, BrokerIds.of(leader), BrokerIds.NONE, leader, NO_LEADER);
+        if (leader == NO_LEADER)
+            return leaderless;
+        // The operator has given the old replica up. If it never returns, no later change would end the move.
+        BrokerIds alone = BrokerIds.of(leader);
+        boolean endsMove = requested.electUnclean() && isComplete(was, assignment, alone);
+        return new PartitionState(endsMove ? assignment.completed() : assignment, alone, BrokerIds.NONE, leader,
+                NO_LEADER);
     }
 
     /**

@@ -121,12 +121,22 @@ class UncleanElectionsTest {
     void aLeaderThatAnOperatorElectsUncleanlyCounts() {
         cluster.partition(TOPIC, "1 2 3 / isr 1 / leader 1");
         cluster.run(new FenceBrokerSweep(1, cluster.epoch(1)));
-        assertThat(uncleanAfter(() -> decide(new ElectLeaders(), new ElectLeadersRequestData()
-                .setElectionType(ElectionType.UNCLEAN.value)
-                .setTopicPartitions(new ElectLeadersRequestData.TopicPartitionsCollection(
-                        List.of(new TopicPartitions().setTopic(TOPIC).setPartitions(List.of(0)))
-                                .iterator())))))
-                .containsExactly(0);
+        assertThat(uncleanAfter(this::electUnclean)).containsExactly(0);
         assertLeader(2);
+    }
+
+    @Test
+    void anOperatorsElectionOfTheOnlyNewReplicaEndsTheReassignment() {
+        cluster.partition(TOPIC, "2 1 / isr 1 / adding 2 / removing 1 / leader 1");
+        cluster.run(new FenceBrokerSweep(1, cluster.epoch(1)));
+        assertThat(uncleanAfter(this::electUnclean)).containsExactly(0);
+        assertThat(cluster.get(TOPIC, 0).isReassigning()).isFalse();
+        assertThat(cluster.get(TOPIC, 0).replicas().toArray()).containsExactly(2);
+    }
+
+    private void electUnclean() {
+        decide(new ElectLeaders(), new ElectLeadersRequestData().setElectionType(ElectionType.UNCLEAN.value)
+                .setTopicPartitions(new ElectLeadersRequestData.TopicPartitionsCollection(
+                        List.of(new TopicPartitions().setTopic(TOPIC).setPartitions(List.of(0))).iterator())));
     }
 }

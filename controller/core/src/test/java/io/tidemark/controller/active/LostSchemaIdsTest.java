@@ -25,10 +25,9 @@ class LostSchemaIdsTest {
     void onlyAnUncleanElectionOfTheSchemasSkipsIds(String topic, int elected, @Nullable String floor) {
         controllers.quorum.commitsAfterMs(2);
         controllers.activate(1);
-        for (int id : new int[] {0, 1}) {
+        for (int id : new int[] {0, 1})
             controllers.submit("registered", _ -> Events.registered(id, 10 + id));
-            controllers.submit("unfenced", _ -> Events.unfenced(id, 10 + id));
-        }
+        controllers.submit("unfenced", _ -> Events.unfenced(elected, 10 + elected));
         PartitionCreated.Builder leaderless = Events.partition(TOPIC, 0, 0, 1).clearIsr()
                 .setLeader(PartitionImage.NO_LEADER).addEligibleLeaderReplicas(0);
         controllers.submit("created", _ -> Events.topic(TOPIC, topic));

@@ -199,12 +199,12 @@ public final class BrokerClient {
         return partition == null ? OptionalInt.empty() : OptionalInt.of(partition.leader());
     }
 
-    /** Only its message tells a disk that has no room from one that has failed during the append. */
+    /** Some errors can also come after the append, so that only their message shows a refusal. */
     private static boolean isRefusal(PartitionProduceResponse result, int leader) {
         Errors error = Errors.forCode(result.errorCode());
-        return RetryPolicy.isBeforeAppend(error) || (error == Errors.KAFKA_STORAGE_ERROR
-                && Stream.of(ProduceResult.diskFull(leader), ProduceResult.backlogFull(leader))
-                        .anyMatch(full -> Objects.equals(full.message(), result.errorMessage())));
+        return RetryPolicy.isBeforeAppend(error) || (error != Errors.NONE && Stream
+                .of(ProduceResult.NO_REPLICA, ProduceResult.diskFull(leader), ProduceResult.backlogFull(leader))
+                .anyMatch(each -> each.error() == error && Objects.equals(each.message(), result.errorMessage())));
     }
 
     private static WriteOutcome outcome(Errors error, @Nullable ApiMessage response, boolean isRefused) {

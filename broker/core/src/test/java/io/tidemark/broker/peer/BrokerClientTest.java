@@ -111,6 +111,16 @@ class BrokerClientTest {
     }
 
     @Test
+    void aBatchForALogThatIsNotOpenYetIsNotInDoubt() throws Exception {
+        leader.blockIo();
+        TopicIdPartition to = new TopicIdPartition(leader.topicWithoutLog("t", TestBroker.SELF), 0, "t");
+        WriteOutcome outcome = writeIdempotently(to, false, keyless());
+        leader.unblockIo();
+        assertThat(outcome.error()).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(outcome.isRefused()).isTrue();
+    }
+
+    @Test
     void aBatchWithoutAProducerIsNotSentAgain() throws Exception {
         responsesToLose.set(1);
         WriteOutcome outcome = writeOnce(topic(Map.of()), keyless());

@@ -29,6 +29,10 @@ public record ProduceResult(Errors error, @Nullable String message, long baseOff
                     + ProducerStates.MAX_KEYS + ", and a broker what fits into a quarter of"
                     + " memory.budget.producers.bytes. Try again later, or send more records in each request.");
 
+    /** The result for a partition whose log this broker lacks, or is still opening. Clients retry. */
+    public static final ProduceResult NO_REPLICA = failed(Errors.NOT_LEADER_OR_FOLLOWER,
+            "The broker has no open replica of the partition, and has not stored the batch.");
+
     static ProduceResult failed(Errors error, @Nullable String message) {
         return new ProduceResult(error, message, -1, -1, -1, -1);
     }

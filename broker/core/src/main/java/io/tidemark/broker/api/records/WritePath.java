@@ -11,6 +11,7 @@ import io.tidemark.replication.partition.LeaderTiering;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.AppendOrigin;
 import io.tidemark.replication.request.ProduceRequest;
+import io.tidemark.replication.request.ProduceResult;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
@@ -82,7 +83,8 @@ final class WritePath {
         PartitionLookup lookup = replicas.find(write.append().openTarget());
         switch (lookup) {
             case PartitionLookup.Hosted(Partition partition) -> write.arrivedAt(partition);
-            case PartitionLookup.Unavailable(Errors error) -> write.append().refuse(error, null);
+            case PartitionLookup.Unavailable(Errors error) -> write.append().refuse(error,
+                    error == ProduceResult.NO_REPLICA.error() ? ProduceResult.NO_REPLICA.message() : null);
         }
         return lookup instanceof PartitionLookup.Hosted;
     }

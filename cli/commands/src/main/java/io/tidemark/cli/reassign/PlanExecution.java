@@ -161,7 +161,7 @@ public final class PlanExecution {
         }
     }
 
-    void note(String sentence) {
+    public void note(String sentence) {
         err.println(ConsoleText.sanitize(sentence));
         err.flush();
     }
@@ -316,6 +316,7 @@ public final class PlanExecution {
         progress.observe(reassigning, partitions);
         if (progress.moves().isEnded())
             return;
+        monitor.forget(progress.cancelled());
         CopyStatus status = monitor.status(progress.moves().unfinished(), partitions);
         shown.update(status.text() + (status.obstacle().isEmpty() ? limit() : ""));
         follow(partitions, status);

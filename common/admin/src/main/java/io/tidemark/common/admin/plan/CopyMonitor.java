@@ -68,6 +68,11 @@ public final class CopyMonitor {
         return latest;
     }
 
+    /** Leaves cancelled moves out of the total, in which they would count as copied. */
+    public void forget(Collection<PlannedMove> cancelled) {
+        cancelled.forEach(each -> bytesToCopy.remove(each.partition()));
+    }
+
     private static long toGo(PlannedMove move, Map<Integer, BrokerStorage> storage) {
         long toGo = 0;
         for (int broker : move.adding()) {

@@ -5,6 +5,7 @@ import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.ResourceSettings;
 import io.tidemark.common.id.RegistryTopic;
+import io.tidemark.common.config.key.TopicKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +40,9 @@ public final class RecordDeleter {
         String policy = settings.get(TopicConfig.CLEANUP_POLICY_CONFIG);
         if (policy == null || policy.contains(TopicConfig.CLEANUP_POLICY_DELETE))
             return;
+        if (Boolean.parseBoolean(settings.get(TopicKeys.SCHEDULER_ENABLE.name())))
+            throw new CommandException(
+                    "'" + topic + "' is a topic of schedules; 'tidemark schedules cancel' removes them");
         if (topic.equals(RegistryTopic.NAME))
             throw new CommandException(
                     "'" + topic + "' is the registry's topic; 'tidemark schemas delete' deletes schemas");

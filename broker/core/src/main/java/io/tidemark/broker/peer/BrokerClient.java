@@ -203,8 +203,10 @@ public final class BrokerClient {
     private static boolean isRefusal(PartitionProduceResponse result, int leader) {
         Errors error = Errors.forCode(result.errorCode());
         return RetryPolicy.isBeforeAppend(error) || (error != Errors.NONE && Stream
-                .of(ProduceResult.NO_REPLICA, ProduceResult.diskFull(leader), ProduceResult.backlogFull(leader))
-                .anyMatch(each -> each.error() == error && Objects.equals(each.message(), result.errorMessage())));
+                .of(ProduceResult.NO_REPLICA, ProduceResult.diskFull(leader),
+                        ProduceResult.backlogFull(leader))
+                .anyMatch(each -> each.error() == error
+                        && Objects.equals(each.message(), result.errorMessage())));
     }
 
     private static WriteOutcome outcome(Errors error, @Nullable ApiMessage response, boolean isRefused) {

@@ -70,8 +70,10 @@ public final class BalanceCommand extends ConnectingCommand {
                     sample.latencyNanos());
             PlanExecution execution = new PlanExecution(client, moves, spec.commandLine(),
                     new LoadFollowingPace(clock, probe, control));
-            observed.layout().brokers().stream().filter(each -> !each.isRunning() && !drained.contains(each.id()))
-                    .forEach(each -> execution.note("Broker " + each.id() + " is not running, and keeps its replicas"));
+            observed.layout().brokers().stream()
+                    .filter(each -> !each.isRunning() && !drained.contains(each.id()))
+                    .forEach(each -> execution
+                            .note("Broker " + each.id() + " is not running, and keeps its replicas"));
             boolean isDone = new BrokerDrain(client, execution).run(observed, drained,
                     isSure && !moves.isDryRun(), now -> plan(now, sample));
             if (isDone && moves.showsNextStep())

@@ -58,7 +58,8 @@ record PartitionRules(ReplicaEligibility eligibility, TopicReplicationConfig con
         // The operator has given the old replica up. If it never returns, no later change would end the move.
         BrokerIds alone = BrokerIds.of(leader);
         boolean endsMove = requested.electUnclean() && isComplete(was, assignment, alone);
-        return new PartitionState(endsMove ? assignment.completed() : assignment, alone, BrokerIds.NONE, leader,
+        return new PartitionState(endsMove ? assignment.completed() : assignment, alone, BrokerIds.NONE,
+                leader,
                 NO_LEADER);
     }
 

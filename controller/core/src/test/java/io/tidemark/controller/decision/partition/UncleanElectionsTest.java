@@ -137,6 +137,7 @@ class UncleanElectionsTest {
     private void electUnclean() {
         decide(new ElectLeaders(), new ElectLeadersRequestData().setElectionType(ElectionType.UNCLEAN.value)
                 .setTopicPartitions(new ElectLeadersRequestData.TopicPartitionsCollection(
-                        List.of(new TopicPartitions().setTopic(TOPIC).setPartitions(List.of(0))).iterator())));
+                        List.of(new TopicPartitions().setTopic(TOPIC).setPartitions(List.of(0)))
+                                .iterator())));
     }
 }

@@ -50,7 +50,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the series of records that wait where no offset is committed: in queues, as letters, or for a new consumer. */
-class WaitingRecordsTest {
+class BacklogSeriesTest {
     private static final Uuid JOBS = new Uuid(1, 1);
     private static final Uuid LETTERS = new Uuid(1, 2);
     private static final String LETTER_TOPIC = AutomaticLetterTopic.of("jobs", "g").name();

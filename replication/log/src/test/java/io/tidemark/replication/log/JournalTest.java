@@ -109,6 +109,7 @@ class JournalTest {
         assertThat(disk.snapshot(1).names(late.log.directory())).doesNotContain("synced");
 
         node.shard.execute(() -> late.log.flushing().completed(marking));
+        scheduler.runForMs(0, 10_000);
         append(late, 10);
 
         assertThat(disk.snapshot(1).names(late.log.directory())).contains("synced");

@@ -3,16 +3,20 @@ package io.tidemark.deploy.helm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.common.admin.cluster.PropertiesFile;
+import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.system.SystemRandomness;
 import io.tidemark.deploy.Tidemark;
 import io.tidemark.deploy.helm.RenderedChart.ProgramExit;
+import io.tidemark.deploy.security.ClusterFiles;
 import java.io.PrintWriter;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +38,7 @@ class ChartScriptsTest {
     void everyNodeAcceptsItsConfiguration(String variant) throws Exception {
         RenderedChart chart = RenderedChart.of(variant);
         chart.mount(directory);
+        mountCertificates();
         for (JsonNode set : chart.all("StatefulSet")) {
             for (int index = 0; index < set.requiredAt("/spec/replicas").asInt(); index++) {
                 String[] arguments = start(set, index, "zone-a").successfulOutput().split("\n", 0);
@@ -44,6 +49,23 @@ class ChartScriptsTest {
                 assertThat(report.toString())
                         .doesNotContainPattern("(?m)^ *\\S+ +(ignored|no effect)");
             }
+        }
+    }
+
+    /** Gives the nodes' files a key and an authority in place of each Secret. */
+    private void mountCertificates() throws Exception {
+        Path issued = directory.resolve("security");
+        ClusterFiles.writeLocal(issued, List.of(9092), SystemClock.INSTANCE, SystemRandomness.INSTANCE);
+        for (String secret : List.of("nodes", "clients", "external")) {
+            Path mount = Files.createDirectories(directory.resolve("tls").resolve(secret));
+            Files.copy(issued.resolve("ca.pem"), mount.resolve("ca.crt"));
+            Files.copy(issued.resolve("node-1/node.pem"), mount.resolve("tls.key"));
+            Files.copy(issued.resolve("node-1/node.pem"), mount.resolve("tls.crt"));
+        }
+        try (var files = Files.newDirectoryStream(directory, "*.properties")) {
+            for (Path each : files)
+                Files.writeString(each,
+                        Files.readString(each).replace("/etc/tidemark-tls", directory + "/tls"));
         }
     }
 
@@ -77,7 +99,9 @@ class ChartScriptsTest {
                 --set-json=config={"big": 1000000000000, "ratio": 0.5, "text": " a\\\\b\\nnode.id=9"}\
                 """).mount(directory);
 
-        assertThat(PropertiesFile.read(directory.resolve("broker.properties"))).containsAllEntriesOf(
+        Properties read = new Properties();
+        read.load(new StringReader(Files.readString(directory.resolve("broker.properties"))));
+        assertThat(read).containsAllEntriesOf(
                 Map.of("big", "1000000000000", "ratio", "0.5", "text", " a\\b\nnode.id=9"));
         assertThat(RenderedChart.bash(directory, PRINTS_ARGUMENTS, Map.of(), "-c",
                 "topic() { tidemark \"$@\"; }; acl() { tidemark \"$@\"; }; user() { :; }; source \"$0\"",

@@ -129,6 +129,9 @@ final class ModelledProcess {
         }
         shard.finish();
         updatePosition();
+        // A heartbeat follows each input, also in a replay without views: it ends the doubt about an outdated disk.
+        logEnds.report();
+        shard.finish();
         return new BrokerOutput(fetched, writers.takeAnswers());
     }
 

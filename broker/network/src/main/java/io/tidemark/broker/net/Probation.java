@@ -4,6 +4,7 @@ import io.netty.util.AttributeKey;
 import io.tidemark.broker.net.admission.ConnectionReserve;
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.status.NodeCall;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.wire.DecodedRequest;
@@ -100,6 +101,8 @@ public final class Probation implements RequestListener, ConnectionReserve.Occup
             permitted.getMirrorBuilder().setDescribe(request.getMirror().getDescribe());
         if (request.getBackup().hasStatus())
             permitted.getBackupBuilder().setStatus(true);
+        if (NodeCall.COUNT_HIDDEN_TOPICS.argumentsIn(request).isPresent())
+            permitted.setCall(request.getCall());
         // A newer command may send fields that this node ignores.
         return request.getAllFields().equals(permitted.build().getAllFields());
     }

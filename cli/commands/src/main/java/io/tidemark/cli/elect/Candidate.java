@@ -1,11 +1,14 @@
 package io.tidemark.cli.elect;
 
+import io.tidemark.common.admin.plan.BrokerStorage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -48,5 +51,15 @@ record Candidate(TopicPartition partition, TopicPartitionInfo info) {
         if (info.elr() != null)
             info.elr().stream().map(Node::id).forEach(complete::add);
         return complete;
+    }
+
+    /** The bytes of its replicas on some brokers, by broker. */
+    Map<Integer, Long> sizesIn(Map<Integer, BrokerStorage> storage) {
+        Map<Integer, Long> sizes = new TreeMap<>();
+        storage.forEach((broker, stored) -> {
+            if (info.replicas().stream().anyMatch(node -> node.id() == broker))
+                sizes.put(broker, stored.size(partition));
+        });
+        return sizes;
     }
 }

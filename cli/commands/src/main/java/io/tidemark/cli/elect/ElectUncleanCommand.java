@@ -4,15 +4,20 @@ import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.elect.Election.Outcome;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
+import io.tidemark.common.admin.plan.BrokerStorage;
 import io.tidemark.common.admin.text.BrokerIdList;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines;
 import io.tidemark.common.admin.text.JsonLines.Inline;
 import io.tidemark.common.admin.text.PartitionJson;
 import io.tidemark.common.admin.text.Table;
+import io.tidemark.common.admin.text.Wording;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.errors.AuthorizationException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,35 +52,60 @@ final class ElectUncleanCommand extends ConnectingCommand {
         try (ClusterClient clusterClient = options.connectForChange()) {
             List<Candidate> candidates = partitions.read(clusterClient, spec.commandLine()).stream()
                     .filter(each -> !each.hasLeader()).toList();
-            print(candidates);
-            if (candidates.isEmpty() || dryRun)
+            print(candidates, candidates.isEmpty() ? Map.of() : storage(clusterClient));
+            if (dryRun)
                 return 0;
-            if (!isSure)
-                throw new CommandException(
-                        "No leader was elected: if a broker that has all records can be started, start it "
-                                + "instead; add --yes to accept the loss of records that only those brokers have");
-            conclude(Election.run(clusterClient, ElectionType.UNCLEAN, candidates));
+            if (!candidates.isEmpty())
+                elect(clusterClient, candidates);
         }
+        if (partitions.hiddenLeaderless() > 0)
+            throw new CommandException("Still without a leader: %s that you may not describe"
+                    .formatted(ConsoleText.count(partitions.hiddenLeaderless(), "partition")));
         return 0;
     }
 
-    private void print(List<Candidate> candidates) {
+    /** Returns what the running brokers store; nothing for a user who may not describe the cluster. */
+    private static Map<Integer, BrokerStorage> storage(ClusterClient clusterClient) throws CommandException {
+        try {
+            return BrokerStorage.read(clusterClient, BrokerIdList.of(List.copyOf(clusterClient.brokers())));
+        } catch (CommandException e) {
+            if (e.getCause() instanceof AuthorizationException)
+                return Map.of();
+            throw e;
+        }
+    }
+
+    private void elect(ClusterClient clusterClient, List<Candidate> candidates) throws CommandException {
+        if (!isSure)
+            throw new CommandException(
+                    "No leader was elected: if a broker that has all records can be started, start it "
+                            + "instead; add --yes to accept the loss of records that only those brokers have");
+        conclude(Election.run(clusterClient, ElectionType.UNCLEAN, candidates));
+    }
+
+    private void print(List<Candidate> candidates, Map<Integer, BrokerStorage> storage) {
         if (json) {
             record Line(@Inline PartitionJson partition, List<Integer> replicas,
-                    Collection<Integer> haveAllRecords) {}
+                    Collection<Integer> haveAllRecords, Map<Integer, Long> bytesOfRunningReplicas) {}
             JsonLines lines = new JsonLines(out());
             candidates.forEach(each -> lines
                     .write(new Line(PartitionJson.of(each.partition()),
-                            BrokerIdList.of(each.info().replicas()), each.complete())));
+                            BrokerIdList.of(each.info().replicas()), each.complete(), each.sizesIn(storage))));
             return;
         }
-        Table table = new Table("TOPIC", "PARTITION", "REPLICAS", "HAVE ALL RECORDS");
+        Table table = new Table("TOPIC", "PARTITION", "REPLICAS", "HAVE ALL RECORDS", "RUNNING");
         candidates.forEach(each -> table.row(each.partition().topic(), each.partition().partition(),
                 BrokerIdList.text(BrokerIdList.of(each.info().replicas())),
-                BrokerIdList.text(each.complete())));
+                BrokerIdList.text(each.complete()), text(each.sizesIn(storage))));
         table.print(out(), "");
         if (candidates.isEmpty())
             out().println("Every partition" + partitions.limitation() + " has a leader");
+    }
+
+    private static String text(Map<Integer, Long> sizes) {
+        return sizes.entrySet().stream()
+                .map(each -> each.getKey() + " (" + (each.getValue() == 0 ? "empty" : Wording.bytes(each.getValue())) + ")")
+                .collect(Collectors.joining(", "));
     }
 
     private void conclude(List<Outcome> outcomes) throws CommandException {

@@ -29,6 +29,11 @@ final class PartitionOptions {
         return hidden.isEmpty() ? "" : " that you may describe";
     }
 
+    /** Returns how many of the partitions that {@link #read} could not see have no leader. */
+    int hiddenLeaderless() {
+        return hidden.counts().getLeaderless();
+    }
+
     /** Reads the chosen partitions; those of all topics if none is named. */
     List<Candidate> read(ClusterClient clusterClient, CommandLine command) throws CommandException {
         if (topic == null && !partitions.isEmpty())

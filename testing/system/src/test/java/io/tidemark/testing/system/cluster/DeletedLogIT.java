@@ -2,6 +2,7 @@ package io.tidemark.testing.system.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.testing.cluster.InProcessCommand;
 import io.tidemark.testing.cluster.Pause;
 import io.tidemark.testing.cluster.TidemarkCluster;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -37,6 +39,7 @@ class DeletedLogIT {
     private static final int LAST = 3;
     private static final int RECORDS = 500;
     private static final int PATIENCE_S = 60;
+    private static final Pattern PREVIEW = Pattern.compile("1 \\([\\d.]+ kB\\), 2 \\([\\d.]+ kB\\), 3 \\(empty\\)");
 
     @TempDir
     Path directory;
@@ -59,6 +62,8 @@ class DeletedLogIT {
             cluster.startAll();
             try (Admin admin = Admin.create(servers)) {
                 awaitInSync(admin, 0);
+                InProcessCommand.await(cluster, ended -> PREVIEW.matcher(ended.out()).find(), "elect", "unclean",
+                        "--all-topics", "--dry-run");
                 admin.electLeaders(ElectionType.UNCLEAN, Set.of(PARTITION)).all()
                         .get(PATIENCE_S, TimeUnit.SECONDS);
                 awaitInSync(admin, LAST);

@@ -145,6 +145,11 @@ class DrainIT {
                 .doesNotContain("unregister");
         assertThat(run(1, "brokers unregister 2")).contains("may not describe");
         await("brokers can-remove 2", "holds 1 replica");
+
+        stopBroker();
+        await("elect unclean --all-topics --dry-run", "1 without leader");
+        assertThat(run(1, "elect unclean --all-topics --yes"))
+                .contains("Still without a leader: 1 partition that you may not describe");
     }
 
     private void restrict(ResourceType type, String name, AclOperation denied) throws Exception {

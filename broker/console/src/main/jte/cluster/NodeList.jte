@@ -8,7 +8,7 @@
 @template.ui.live(id = "nodes", source = Href.to("nodes"), everyMs = 5000, content = @`
   <div class="card table">
     <table>
-      <thead><tr><th>Broker</th><th>State</th><th>Address</th><th>Version</th><th class="number">Uptime</th><th class="needs-cluster-describe-configs" aria-label="Actions"></th></tr></thead>
+      <thead><tr><th>Broker</th><th>State</th><th>Address for brokers</th><th>Version</th><th class="number">Uptime</th><th class="needs-cluster-describe-configs" aria-label="Actions"></th></tr></thead>
       <tbody>
         @for(var node : view.cluster().nodes())
           !{var condition = view.diagnosis().brokers().get(node.id()).condition();}

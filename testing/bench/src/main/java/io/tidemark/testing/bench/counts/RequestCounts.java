@@ -18,7 +18,13 @@ public final class RequestCounts {
     /** They share the followers' fetch sessions with the written partition, and must add no work. */
     private static final int IDLE_PARTITIONS = 120;
 
+    /** Two of the periods over which a shard measures its utilization. */
     private static final int IDLE_MS = 2_000;
+
+    /** Twice as many as a node's timers and the reading of its metrics cause. */
+    private static final int MAX_IDLE_HAND_OVERS_PER_S = 60;
+
+    private static final int MAX_IDLE_ATTEMPTS = 30;
 
     /**
      * The work of the shards for one record.
@@ -42,28 +48,50 @@ public final class RequestCounts {
         try (LoadTopic _ = LoadTopic.create(cluster, IDLE_PARTITIONS, Map.of());
                 LoadTopic topic = path.createTopic(cluster, configs)) {
             path.run(topic, RECORDS);
+            awaitIdle();
             Work before = workSoFar();
             long beginNanos = System.nanoTime();
             path.run(topic, RECORDS);
             Work after = workSoFar();
-            double idleHandOvers = (System.nanoTime() - beginNanos) * idleHandOversPerNano(after);
+            double idleHandOvers = (System.nanoTime() - beginNanos) * idleHandOversPerNano();
             return new Work((after.allocatedBytes - before.allocatedBytes) / RECORDS,
                     (after.wakeUps - before.wakeUps) / RECORDS,
                     (after.handOvers - before.handOvers - idleHandOvers) / RECORDS);
         }
     }
 
+    /**
+     * On a slow machine, the logs of the idle partitions are still being created after the warm-up. And a shard that
+     * the warm-up has kept busy takes no new connections until it has measured its utilization again.
+     */
+    private void awaitIdle() throws Exception {
+        for (int attempt = 0; attempt < MAX_IDLE_ATTEMPTS; attempt++) {
+            double perS = idleHandOversPerNano() * 1e9 / cluster.size();
+            if (Double.isNaN(perS) || perS < MAX_IDLE_HAND_OVERS_PER_S)
+                return;
+        }
+        throw new IllegalStateException("The nodes do not become idle");
+    }
+
     /** A node's timers hand tasks to its shards all the time, so a run that a busy machine slows down has more of them. */
-    private double idleHandOversPerNano(Work now) throws Exception {
+    private double idleHandOversPerNano() throws Exception {
+        double before = handOversSoFar();
         long beginNanos = System.nanoTime();
         Pause.ms(IDLE_MS);
-        return (workSoFar().handOvers - now.handOvers) / (System.nanoTime() - beginNanos);
+        return (handOversSoFar() - before) / (System.nanoTime() - beginNanos);
+    }
+
+    private double handOversSoFar() throws Exception {
+        double sum = 0;
+        for (int node : cluster.nodes())
+            sum += activity(node).handOvers();
+        return sum;
     }
 
     private Work workSoFar() throws Exception {
         Work sum = new Work(0, 0, 0);
         for (int node : cluster.nodes()) {
-            ShardActivity activity = ShardActivity.of(pid(node), metricsPorts.get(node - 1));
+            ShardActivity activity = activity(node);
             sum = new Work(sum.allocatedBytes + ShardAllocations.bytes(pid(node)),
                     sum.wakeUps + activity.wakeUps(), sum.handOvers + activity.handOvers());
         }
@@ -84,6 +112,10 @@ public final class RequestCounts {
                 return each;
             }
         }
+    }
+
+    private ShardActivity activity(int node) throws Exception {
+        return ShardActivity.of(pid(node), metricsPorts.get(node - 1));
     }
 
     private long pid(int node) {

@@ -1,5 +1,6 @@
 package io.tidemark.cli.configs;
 
+import io.tidemark.cli.Terminal;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.configs.SettingsEffect;
@@ -11,7 +12,10 @@ public final class LossConfirmation {
     @Option(names = "--yes", description = "Confirm a change that deletes records, such as a lower retention.")
     private boolean isSure;
 
-    /** Prints the effect of a change that keeps less, and fails instead if it would delete data without the option. */
+    /**
+     * Prints the effect of a change that keeps less, and fails instead if it would delete data without the option.
+     * Scripts that manage the retention of topics need none for a routine change.
+     */
     public void check(ConfigChange change, ClusterClient clusterClient, boolean isDryRun, PrintWriter err)
             throws CommandException {
         SettingsEffect effect = change.effect(clusterClient);
@@ -19,7 +23,8 @@ public final class LossConfirmation {
             return;
         // If the cluster refuses the change, that is all that the operator needs to know.
         change.apply(clusterClient, true);
-        if (effect.losesData() && !isSure && !isDryRun)
+        boolean isConfirmed = isSure || (effect.isRoutine() && !Terminal.isIn());
+        if (effect.losesData() && !isConfirmed && !isDryRun)
             throw new CommandException("Nothing was changed: " + effect.summary() + "; add --yes to confirm");
         err.println(effect.summary() + ".");
     }

@@ -47,6 +47,12 @@ final class EffectReader {
                     TieringKeys.REMOTE_LOG_BACKLOG_POLICY, TieringKeys.REMOTE_LOG_BACKLOG_MAX_DISK_PERCENT))
             .toList();
 
+    private static final List<ConfigKey<?>> RETENTION_KEYS = List.of(TopicKeys.RETENTION_MS,
+            TopicKeys.RETENTION_BYTES);
+
+    /** A smaller number of milliseconds or bytes was probably meant as days, hours or gigabytes. */
+    private static final long MIN_ROUTINE_LIMIT = 1_000;
+
     private final ClusterClient cluster;
     private final ConfigResource resource;
     private final Map<String, String> set;
@@ -95,7 +101,13 @@ final class EffectReader {
                     new Consequence("may delete records, which cannot be counted (" + e.getMessage() + ")",
                             true));
         }
-        return new SettingsEffect(List.copyOf(transitions), List.copyOf(consequences));
+        return new SettingsEffect(List.copyOf(transitions), List.copyOf(consequences), isRoutine());
+    }
+
+    private boolean isRoutine() {
+        return isOfTopic() && unset.isEmpty() && RETENTION_KEYS.containsAll(changedKeys) && !reduced.isEmpty()
+                && reduced.keySet().stream().allMatch(each -> each instanceof Reduction.Expiry(long ms, long bytes)
+                        && Math.min(ms, bytes) >= MIN_ROUTINE_LIMIT);
     }
 
     // ---- settings

@@ -79,6 +79,19 @@ class TopicPageCases extends PageCases {
                 .click("Save").await("Changed retention.ms: 7 days → 31 milliseconds");
     }
 
+    @Test
+    void aScriptLowersARetentionUnaskedButConfirmsEveryOtherLoss() throws Exception {
+        cluster.createTopic("scripted", 1);
+        cluster.produce("scripted", "a", "b", "c");
+        for (String change : List.of("retention.ms=999", "retention.ms=1000 retention.bytes=50",
+                "retention.ms=1000 cleanup.policy=compact,delete"))
+            assertThat(configs("set --topic scripted " + change).err()).as(change).contains("add --yes");
+
+        Command.Ended lowered = configs("set --topic scripted retention.ms=1000");
+        assertThat(lowered.exitCode()).isZero();
+        assertThat(lowered.err()).contains("7 days → 1 second; deletes about 3 records");
+    }
+
     private Command.Ended configs(String line) throws IOException {
         return cluster.run(ConsoleCluster.ADMIN, ("configs " + line).split(" ", -1));
     }

@@ -90,7 +90,8 @@ final class ElectUncleanCommand extends ConnectingCommand {
             JsonLines lines = new JsonLines(out());
             candidates.forEach(each -> lines
                     .write(new Line(PartitionJson.of(each.partition()),
-                            BrokerIdList.of(each.info().replicas()), each.complete(), each.sizesIn(storage))));
+                            BrokerIdList.of(each.info().replicas()), each.complete(),
+                            each.sizesIn(storage))));
             return;
         }
         Table table = new Table("TOPIC", "PARTITION", "REPLICAS", "HAVE ALL RECORDS", "RUNNING");
@@ -104,7 +105,8 @@ final class ElectUncleanCommand extends ConnectingCommand {
 
     private static String text(Map<Integer, Long> sizes) {
         return sizes.entrySet().stream()
-                .map(each -> each.getKey() + " (" + (each.getValue() == 0 ? "empty" : Wording.bytes(each.getValue())) + ")")
+                .map(each -> each.getKey() + " ("
+                        + (each.getValue() == 0 ? "empty" : Wording.bytes(each.getValue())) + ")")
                 .collect(Collectors.joining(", "));
     }
 

@@ -106,8 +106,9 @@ final class EffectReader {
 
     private boolean isRoutine() {
         return isOfTopic() && unset.isEmpty() && RETENTION_KEYS.containsAll(changedKeys) && !reduced.isEmpty()
-                && reduced.keySet().stream().allMatch(each -> each instanceof Reduction.Expiry(long ms, long bytes)
-                        && Math.min(ms, bytes) >= MIN_ROUTINE_LIMIT);
+                && reduced.keySet().stream()
+                        .allMatch(each -> each instanceof Reduction.Expiry(long ms, long bytes)
+                                && Math.min(ms, bytes) >= MIN_ROUTINE_LIMIT);
     }
 
     // ---- settings

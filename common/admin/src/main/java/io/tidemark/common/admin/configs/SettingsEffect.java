@@ -17,7 +17,8 @@ import org.apache.kafka.common.config.ConfigResource;
  * @param consequences one for each way in which less is kept; empty if the change is harmless
  * @param isRoutine whether it only lowers the retention of one topic, to a limit that does not look like a wrong unit
  */
-public record SettingsEffect(List<Transition> transitions, List<Consequence> consequences, boolean isRoutine) {
+public record SettingsEffect(List<Transition> transitions, List<Consequence> consequences,
+        boolean isRoutine) {
     public static final SettingsEffect NONE = new SettingsEffect(List.of(), List.of(), false);
 
     /** The values that apply before and after, in words. */

@@ -39,7 +39,8 @@ class DeletedLogIT {
     private static final int LAST = 3;
     private static final int RECORDS = 500;
     private static final int PATIENCE_S = 60;
-    private static final Pattern PREVIEW = Pattern.compile("1 \\([\\d.]+ kB\\), 2 \\([\\d.]+ kB\\), 3 \\(empty\\)");
+    private static final Pattern PREVIEW = Pattern
+            .compile("1 \\([\\d.]+ kB\\), 2 \\([\\d.]+ kB\\), 3 \\(empty\\)");
 
     @TempDir
     Path directory;
@@ -62,7 +63,8 @@ class DeletedLogIT {
             cluster.startAll();
             try (Admin admin = Admin.create(servers)) {
                 awaitInSync(admin, 0);
-                InProcessCommand.await(cluster, ended -> PREVIEW.matcher(ended.out()).find(), "elect", "unclean",
+                InProcessCommand.await(cluster, ended -> PREVIEW.matcher(ended.out()).find(), "elect",
+                        "unclean",
                         "--all-topics", "--dry-run");
                 admin.electLeaders(ElectionType.UNCLEAN, Set.of(PARTITION)).all()
                         .get(PATIENCE_S, TimeUnit.SECONDS);

@@ -1,6 +1,7 @@
 package io.tidemark.common.access;
 
 import io.tidemark.common.metadata.record.AclAdded;
+import java.util.Map;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -33,6 +34,13 @@ public record StandardAcl(byte resourceType, String resourceName, byte patternTy
                         PatternType.fromCode(patternType)),
                 new AccessControlEntry(principal, host, AclOperation.fromCode(operation),
                         AclPermissionType.fromCode(permissionType)));
+    }
+
+    /** Returns its values in an event of the audit trail, whose resource has the rest. */
+    public Map<String, String> properties() {
+        return Map.of("principal", principal, "host", host, "operation", AclOperation.fromCode(operation).name(),
+                "permission", AclPermissionType.fromCode(permissionType).name(), "pattern",
+                PatternType.fromCode(patternType).name());
     }
 
     /** Returns the text for logs, such as "User:ann ALLOW WRITE to TOPIC 'orders' (LITERAL) from *". */

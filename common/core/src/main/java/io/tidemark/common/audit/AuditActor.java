@@ -1,6 +1,5 @@
 package io.tidemark.common.audit;
 
-import io.tidemark.common.access.AccessSettings;
 import java.net.InetAddress;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
@@ -15,6 +14,6 @@ public record AuditActor(String user, String address) {
     public static final AuditActor CLUSTER = new AuditActor("User:tidemark-broker", "");
 
     public static AuditActor of(KafkaPrincipal principal, InetAddress host) {
-        return new AuditActor(AccessSettings.plain(principal).toString(), host.getHostAddress());
+        return new AuditActor(principal.getPrincipalType() + ":" + principal.getName(), host.getHostAddress());
     }
 }

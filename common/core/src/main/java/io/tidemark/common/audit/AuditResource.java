@@ -1,6 +1,7 @@
 package io.tidemark.common.audit;
 
 import java.util.Locale;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
@@ -22,6 +23,38 @@ public record AuditResource(String type, String name) {
 
     public static AuditResource user(String name) {
         return new AuditResource("user", name);
+    }
+
+    public static AuditResource broker(int id) {
+        return new AuditResource("broker", Integer.toString(id));
+    }
+
+    public static AuditResource controller(int id) {
+        return new AuditResource("controller", Integer.toString(id));
+    }
+
+    public static AuditResource feature(String name) {
+        return new AuditResource("feature", name);
+    }
+
+    public static AuditResource mirror(String name) {
+        return new AuditResource("mirror", name);
+    }
+
+    /** @param entity such as {@code client-id loader, user ann} */
+    public static AuditResource quota(String entity) {
+        return new AuditResource("quota", entity);
+    }
+
+    /** Returns the resource that has configs. The defaults of all brokers belong to the cluster. */
+    public static AuditResource of(ConfigResource.Type type, String name) {
+        return switch (type) {
+            case TOPIC -> topic(name);
+            case GROUP -> group(name);
+            case BROKER, BROKER_LOGGER -> name.isEmpty() ? CLUSTER : new AuditResource("broker", name);
+            case CLIENT_METRICS -> new AuditResource("client-metrics", name);
+            case UNKNOWN -> CLUSTER;
+        };
     }
 
     /** Returns the resource of an ACL or of a right. */

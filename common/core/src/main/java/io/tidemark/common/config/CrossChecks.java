@@ -20,6 +20,7 @@ import io.tidemark.common.config.key.InternalTopicKeys;
 import io.tidemark.common.config.key.LogKeys;
 import io.tidemark.common.config.key.NodeKeys;
 import io.tidemark.common.config.key.ReplicationKeys;
+import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.config.key.TieringKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,13 @@ record CrossChecks(ConfigValues values, List<String> problems) {
         checkReplicas();
         checkDirectories();
         checkLocalRetention();
+        checkAudit();
+    }
+
+    private void checkAudit() {
+        if (values.get(SecurityKeys.AUDIT_ENABLE) && values.get(SecurityKeys.AUTHORIZER_CLASS_NAME).isEmpty())
+            problems.add("audit.enable is true, but without authorizer.class.name everybody could read and forge"
+                    + " the audit trail: set the second, or remove the first.");
     }
 
     private void checkOrder(Order order) {

@@ -1,6 +1,7 @@
 package io.tidemark.controller.active;
 
 import io.tidemark.common.task.Outcome;
+import io.tidemark.controller.audit.ChangeOrigin;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.function.Consumer;
 /** The queue of undecided commands, bounded by number and by bytes. Owned by the controller's shard. */
 final class CommandQueue {
     /** A command that is not decided yet, and its callback. */
-    record Submitted<R>(ControllerCommand<R> command, Consumer<Outcome<R>> callback) {}
+    record Submitted<R>(ControllerCommand<R> command, ChangeOrigin origin, Consumer<Outcome<R>> callback) {}
 
     private final ControllerLimits controllerLimits;
     private final ArrayDeque<Submitted<?>> waiting = new ArrayDeque<>();

@@ -17,6 +17,8 @@ import io.tidemark.controller.active.Role.Active;
 import io.tidemark.controller.active.Role.Claiming;
 import io.tidemark.controller.active.Role.Standby;
 import io.tidemark.controller.active.RunningSweeps.Running;
+import io.tidemark.controller.audit.ChangeAudit;
+import io.tidemark.controller.audit.ChangeOrigin;
 import io.tidemark.controller.decision.BrokerReports;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
@@ -56,6 +58,7 @@ public final class QuorumController implements QuorumListener {
     private final ClusterFormation formation;
     private final ControllerLimits controllerLimits;
     private final List<ControllerActivationListener> activationListeners = new ArrayList<>();
+    private final ChangeAudit audit;
     private final CommandQueue queue;
     private final RunningSweeps sweeps;
     private final CommittedReceipts receipts = new CommittedReceipts();
@@ -85,6 +88,7 @@ public final class QuorumController implements QuorumListener {
         this.faults = faults;
         this.formation = formation;
         this.controllerLimits = controllerLimits;
+        this.audit = new ChangeAudit(config, clock);
         this.queue = new CommandQueue(controllerLimits);
         this.sweeps = new RunningSweeps(controllerLimits.sweeps());
     }
@@ -173,14 +177,24 @@ public final class QuorumController implements QuorumListener {
         return shard;
     }
 
+    public ChangeAudit audit() {
+        return audit;
+    }
+
+    /** Queues a command of the controller itself. */
+    public <R> void submit(ControllerCommand<R> command, Consumer<Outcome<R>> callback) {
+        submit(command, ChangeOrigin.CONTROLLER, callback);
+    }
+
     /**
      * Queues a command, which is decided in its turn.
      *
+     * @param origin whom the audit trail names for its changes
      * @param callback called once with the outcome
      */
-    public <R> void submit(ControllerCommand<R> command, Consumer<Outcome<R>> callback) {
+    public <R> void submit(ControllerCommand<R> command, ChangeOrigin origin, Consumer<Outcome<R>> callback) {
         shard.requireOwner(this);
-        Submitted<R> submitted = new Submitted<>(command, callback);
+        Submitted<R> submitted = new Submitted<>(command, origin, callback);
         if (role instanceof Standby) {
             callback.accept(notActive());
         } else if (role instanceof Active(SpeculativeState state) && queue.isEmpty()
@@ -401,10 +415,10 @@ public final class QuorumController implements QuorumListener {
     private <R> void decide(Submitted<R> submitted, SpeculativeState state) {
         ControllerCommand<R> command = submitted.command();
         ControllerResult<R> controllerResult;
-        List<MetadataRecord> records;
+        ChangeAudit.Audited audited;
         try {
             controllerResult = command.decide(state.image(), context());
-            records = LostSchemaIds.afterElections(state.image(), controllerResult.records(), config);
+            audited = complete(state.image(), controllerResult.records(), submitted.origin());
         } catch (RuntimeException e) {
             LOG.error("Unexpected error in {}; the request was rejected", command, e);
             submitted.callback().accept(new Outcome.NotDone<>(Errors.UNKNOWN_SERVER_ERROR, "" + e));
@@ -412,10 +426,16 @@ public final class QuorumController implements QuorumListener {
         }
         R response = controllerResult.response();
         DeferredResponse<R> deferred = new DeferredResponse<>(submitted.callback(), response,
-                command.responseBytes(response), !records.isEmpty());
-        Refusal refusal = proposeAndAwait(records, controllerResult.receipt(), deferred, false, state);
+                command.responseBytes(response), !audited.records().isEmpty());
+        Refusal refusal = audited.refusal().isPresent() ? audited.refusal().get()
+                : proposeAndAwait(audited.records(), controllerResult.receipt(), deferred, false, state);
         if (refusal != null)
             refuse(command, refusal, submitted.callback());
+    }
+
+    /** Adds the records that follow from those of any decision. */
+    private ChangeAudit.Audited complete(ClusterImage image, List<MetadataRecord> decided, ChangeOrigin origin) {
+        return audit.complete(image, LostSchemaIds.afterElections(image, decided, config), origin);
     }
 
     /**
@@ -443,8 +463,8 @@ public final class QuorumController implements QuorumListener {
         Sweep sweep = running.sweep();
         List<MetadataRecord> records;
         try {
-            records = LostSchemaIds.afterElections(state.image(), sweep.step(state.image(), context()),
-                    config);
+            records = complete(state.image(), sweep.step(state.image(), context()), ChangeOrigin.CONTROLLER)
+                    .records();
         } catch (RuntimeException e) {
             LOG.error("Unexpected error in {}; it was aborted", sweep, e);
             sweeps.remove(sweep);

@@ -1,7 +1,10 @@
 package io.tidemark.controller.service;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.record.AuditEventsWritten;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.task.Outcome;
@@ -11,6 +14,8 @@ import io.tidemark.common.task.Outcome.Unknown;
 import io.tidemark.common.wire.MalformedFrame;
 import io.tidemark.controller.active.ControllerCommand;
 import io.tidemark.controller.active.QuorumController;
+import io.tidemark.controller.audit.ChangeAudit;
+import io.tidemark.controller.audit.ChangeOrigin;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.CallerConnection;
 import io.tidemark.controller.call.ForwardRequest;
@@ -57,7 +62,9 @@ public final class ForwardService {
             Consumer<ForwardResponse> reply) {
         ForwardRequest request = RepeatPolicy.decode(received);
         if (request.getApiKey() == NodeStatusApi.KEY) {
-            if (request.getOfDeletedTopics())
+            if (request.getOfAuditTrail())
+                confirmAuditEvents(request.getBody(), reply);
+            else if (request.getOfDeletedTopics())
                 changeDeletedTopic(request, reply);
             else
                 changeMirror(request, reply);
@@ -79,7 +86,7 @@ public final class ForwardService {
                 submit(request, decision,
                         outcome -> reply.accept(decided(forwarded, outcome)));
             case CommandRegistry.Handler.Immediate(var endpoint) ->
-                serve(connection, forwarded, endpoint, reply);
+                serve(connection, request, endpoint, reply);
         }
     }
 
@@ -89,11 +96,12 @@ public final class ForwardService {
         Function<ForwardedRequest, ControllerCommand<ForwardResponse>> commands = each -> DeduplicatedCommand
                 .of(request, new Forwarded(each, decision, quotas), controller);
         ControllerCommand<ForwardResponse> command = commands.apply(forwarded);
+        ChangeOrigin origin = RequestOrigins.of(request, forwarded.key());
         if (policies != null && policies.appliesTo(forwarded.key()))
             new PolicyCheckedCommand<>(command, commands.apply(forwarded.withoutQuota()))
-                    .submit(controller, policies, done);
+                    .submit(controller, policies, origin, done);
         else
-            controller.submit(command, done);
+            controller.submit(command, origin, done);
     }
 
     /**
@@ -138,23 +146,36 @@ public final class ForwardService {
                 new ForwardedMirrorChange(request.getBody()), controller);
         Consumer<Outcome<ForwardResponse>> done = outcome -> reply.accept(withEndOffset(completed(outcome,
                 (error, why) -> answered(ChangeMirror.refused(error, why).toByteString()))));
-        submitWithPolicies(command, done);
+        submitWithPolicies(command, RequestOrigins.of(request, "ChangeMirror"), done);
     }
 
     private void changeDeletedTopic(ForwardRequest request, Consumer<ForwardResponse> reply) {
         submitWithPolicies(
                 DeduplicatedCommand.of(request, new ForwardedDeletedTopicChange(request.getBody()),
                         controller),
+                RequestOrigins.of(request, "ChangeDeletedTopic"),
                 outcome -> reply
                         .accept(completed(outcome, (_, why) -> ForwardedDeletedTopicChange.refused(why))));
     }
 
-    private void submitWithPolicies(ControllerCommand<ForwardResponse> command,
+    private void confirmAuditEvents(ByteString body, Consumer<ForwardResponse> reply) {
+        try {
+            AuditEventsWritten written = AuditEventsWritten.parseFrom(body);
+            controller.<ForwardResponse>submit(
+                    (image, _) -> new ControllerResult<>(ChangeAudit.confirm(image, written),
+                            answered(ByteString.EMPTY)),
+                    outcome -> reply.accept(completed(outcome, (_, why) -> unreadable(why))));
+        } catch (InvalidProtocolBufferException e) {
+            reply.accept(unreadable("Failed to parse the progress of the audit trail: " + e.getMessage()));
+        }
+    }
+
+    private void submitWithPolicies(ControllerCommand<ForwardResponse> command, ChangeOrigin origin,
             Consumer<Outcome<ForwardResponse>> done) {
         if (policies != null && policies.hasAny())
-            new PolicyCheckedCommand<>(command, command).submit(controller, policies, done);
+            new PolicyCheckedCommand<>(command, command).submit(controller, policies, origin, done);
         else
-            controller.submit(command, done);
+            controller.submit(command, origin, done);
     }
 
     /** Adds the committed offset to a {@link MirrorResponse}; Protobuf merges concatenated messages. */
@@ -166,8 +187,9 @@ public final class ForwardService {
         return response.toBuilder().setBody(response.getBody().concat(offset.toByteString())).build();
     }
 
-    private void serve(CallerConnection connection, ForwardedRequest forwarded,
+    private void serve(CallerConnection connection, ForwardRequest request,
             VersionedEndpoint<ApiMessage, ApiMessage> endpoint, Consumer<ForwardResponse> reply) {
+        ForwardedRequest forwarded = ForwardedRequest.of(request);
         ApiMessage body;
         try {
             body = forwarded.read();
@@ -175,8 +197,26 @@ public final class ForwardService {
             reply.accept(unreadable(complaint(forwarded, e)));
             return;
         }
-        endpoint.onRequest(connection, forwarded.version(), body,
-                outcome -> reply.accept(served(forwarded, outcome)));
+        Consumer<Outcome<ApiMessage>> done = outcome -> reply.accept(served(forwarded, outcome));
+        Runnable change = () -> endpoint.onRequest(connection, forwarded.version(), body, done);
+        RequestOrigins.changedNode(body).filter(_ -> controller.audit().appliesTo(controller.newest()))
+                .ifPresentOrElse(node -> announce(node, RequestOrigins.of(request, forwarded.key()), change, done),
+                        change);
+    }
+
+    /** No one batch has the change of a node, so it begins only when an event about its request is committed. */
+    private void announce(AuditResource node, ChangeOrigin origin, Runnable change,
+            Consumer<Outcome<ApiMessage>> failed) {
+        controller.<Boolean>submit(
+                (image, _) -> new ControllerResult<>(controller.audit().announce(image, node, origin).records(),
+                        true),
+                outcome -> {
+                    if (outcome instanceof Answered)
+                        change.run();
+                    else
+                        failed.accept(outcome instanceof NotDone<Boolean>(Errors error, String why)
+                                ? new NotDone<>(error, why) : QuorumController.notActive());
+                });
     }
 
     private static String complaint(ForwardedRequest request, MalformedFrame e) {

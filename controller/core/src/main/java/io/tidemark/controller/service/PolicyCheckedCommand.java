@@ -4,6 +4,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.task.Outcome;
 import io.tidemark.controller.active.ControllerCommand;
 import io.tidemark.controller.active.QuorumController;
+import io.tidemark.controller.audit.ChangeOrigin;
 import io.tidemark.controller.decision.ControllerResult;
 import io.tidemark.controller.decision.DecisionContext;
 import io.tidemark.controller.decision.PolicyVerdicts.PolicyQuestion;
@@ -39,10 +40,10 @@ final class PolicyCheckedCommand<R> implements ControllerCommand<R> {
         this.trial = trial;
     }
 
-    void submit(QuorumController controller, PolicyPlugins policies,
+    void submit(QuorumController controller, PolicyPlugins policies, ChangeOrigin origin,
             Consumer<Outcome<R>> done) {
         open.clear();
-        controller.submit(this, outcome -> {
+        controller.submit(this, origin, outcome -> {
             if (open.isEmpty() || !(outcome instanceof Outcome.Answered))
                 done.accept(outcome);
             else if (++rounds > MAX_ROUNDS)
@@ -52,7 +53,7 @@ final class PolicyCheckedCommand<R> implements ControllerCommand<R> {
                 policies.ask(controller.shard(), List.copyOf(open),
                         answers -> answers.ifPresentOrElse(answered -> {
                             verdicts.putAll(answered);
-                            submit(controller, policies, done);
+                            submit(controller, policies, origin, done);
                         }, () -> done.accept(new Outcome.NotDone<>(Errors.POLICY_VIOLATION,
                                 "The policy has failed or timed out; the active controller's log has the reason."))));
         });

@@ -1,5 +1,6 @@
 package io.tidemark.deploy.log;
 
+import io.tidemark.common.config.ConfigRedactor;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.MetadataBatch;
 import io.tidemark.common.metadata.text.EventFormatter;
@@ -13,7 +14,6 @@ import io.tidemark.controller.inspect.MetadataLogReplay.ReplayResult;
 import io.tidemark.controller.storage.LoggedEntry;
 import io.tidemark.controller.storage.MalformedImageFile;
 import io.tidemark.controller.storage.SegmentLogStorage;
-import io.tidemark.deploy.output.ConfigRedactor;
 import io.tidemark.replication.checkpoint.CorruptStateFileException;
 import io.tidemark.replication.directory.PartitionDirectoryView;
 import io.tidemark.replication.inspect.Finding;

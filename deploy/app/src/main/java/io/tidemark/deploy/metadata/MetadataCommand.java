@@ -1,12 +1,12 @@
 package io.tidemark.deploy.metadata;
 
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.config.ConfigRedactor;
 import io.tidemark.common.metadata.tree.ImageTree;
 import io.tidemark.common.metadata.tree.TreeNode;
 import io.tidemark.common.system.OsDisk;
 import io.tidemark.controller.inspect.LoadedMetadata;
 import io.tidemark.controller.inspect.UnreadableMetadata;
-import io.tidemark.deploy.output.ConfigRedactor;
 import io.tidemark.deploy.output.FileCommand;
 import io.tidemark.deploy.output.InspectedPath;
 import java.io.IOException;

@@ -34,19 +34,21 @@ final class ModuleDependencies {
             Map.entry("wire", Set.of("port", "id", "status")), //
             Map.entry("text", Set.of()), //
             Map.entry("schema", Set.of("text")), //
+            Map.entry("audit", Set.of("text")), //
             Map.entry("balance", Set.of()), //
             Map.entry("metrics", Set.of("port")), //
             Map.entry("plugin", Set.of("port", "system", "task")), //
-            Map.entry("config", Set.of("port", "system", "task", "budget", "id", "text", "plugin")), //
-            Map.entry("metadata", Set.of("port", "id")), //
-            Map.entry("access", Set.of("port", "id", "metadata", "config", "plugin")), //
+            Map.entry("config", Set.of("port", "system", "task", "budget", "id", "text", "plugin",
+                    "audit")), //
+            Map.entry("metadata", Set.of("port", "id", "audit")), //
+            Map.entry("access", Set.of("port", "id", "metadata", "config", "plugin", "audit")), //
             Map.entry("quota", Set.of("metadata")), //
             Map.entry("tls", Set.of("port", "system", "text", "config", "metrics")), //
             Map.entry("sasl", Set.of("port", "system", "digest", "config", "metadata", "access", "plugin")), //
             Map.entry("admin",
                     Set.of("port", "system", "text", "config", "metadata", "access", "quota", "sasl",
                             "status", "id", "wire",
-                            "mirror", "schema", "balance", "budget")));
+                            "mirror", "schema", "balance", "budget", "audit")));
 
     private ModuleDependencies() {}
 

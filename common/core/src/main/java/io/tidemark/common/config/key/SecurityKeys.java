@@ -23,6 +23,12 @@ public final class SecurityKeys {
             .served().doc("With `" + STANDARD_AUTHORIZER + "`, ACLs decide what a principal may do; "
                     + "empty means that all operations are allowed. Another class is a "
                     + "[plug-in](../operations/plugins.md#authorizer).");
+    public static final ConfigKey<Boolean> AUDIT_ENABLE = TABLE.flag("audit.enable", false).own().served()
+            .doc("Whether the node writes the [audit trail](../operations/audit.md). Set it on all nodes. It needs"
+                    + " an authorizer, and level 5 of `metadata.version`.");
+    public static final ConfigKey<Long> AUDIT_INTERVAL_MS = TABLE.ms("audit.interval.ms", 600_000L)
+            .atLeast(1_000).own().served()
+            .doc("The interval in which a broker records a user's login, or access to a topic, only once.");
     public static final ConfigKey<String> SUPER_USERS = TABLE.text("super.users", "").own()
             .matching("a list of principals such as User:ann, with semicolons between",
                     SecurityKeys::arePrincipals)

@@ -86,6 +86,15 @@ public final class ClusterDelta {
         return Collections.unmodifiableSet(changed.features);
     }
 
+    public Set<QuotaEntity> quotas() {
+        return Collections.unmodifiableSet(changed.quotas);
+    }
+
+    /** The ids of the delegation tokens that were created, renewed or removed. */
+    public Set<String> tokens() {
+        return Collections.unmodifiableSet(changed.tokens);
+    }
+
     public boolean quotasChanged() {
         return !changed.quotas.isEmpty();
     }
@@ -141,7 +150,7 @@ public final class ClusterDelta {
     /** Whether nothing except the offset differs. */
     public boolean isEmpty() {
         return topics.isEmpty() && changed.isEmpty() && before.formed().equals(after.formed())
-                && before.deletions().equals(after.deletions())
+                && before.deletions().equals(after.deletions()) && before.audit().equals(after.audit())
                 && before.unknownRecords().equals(after.unknownRecords());
     }
 

@@ -28,19 +28,20 @@ import java.util.stream.Stream;
  * @param quorum the voters and the active controller
  * @param mirrors the mirrors and their topics
  * @param deletions the deleted topics that are kept, which no other part contains
+ * @param audit the events that wait for the audit topic
  * @param unknownRecords records of kinds that this node does not know
  */
 public record ClusterImage(long endOffset, ClusterFormed formed, BackupChanged backup, BrokersImage brokers,
         TopicsImage topics,
         ConfigsImage configs, QuotasImage quotas, AccessImage access, FeaturesImage features,
         ProducerIdsImage producerIds, QuorumImage quorum, MirrorsImage mirrors, DeletionsImage deletions,
-        UnknownRecords unknownRecords) {
+        AuditImage audit, UnknownRecords unknownRecords) {
     /** The image before the first record. */
     public static final ClusterImage EMPTY = new ClusterImage(0, ClusterFormed.getDefaultInstance(),
             BackupChanged.getDefaultInstance(),
             BrokersImage.EMPTY, TopicsImage.EMPTY, ConfigsImage.EMPTY, QuotasImage.EMPTY, AccessImage.EMPTY,
             FeaturesImage.EMPTY, ProducerIdsImage.EMPTY, QuorumImage.EMPTY, MirrorsImage.EMPTY,
-            DeletionsImage.EMPTY,
+            DeletionsImage.EMPTY, AuditImage.EMPTY,
             UnknownRecords.NONE);
 
     public ClusterImage {

@@ -1,5 +1,6 @@
 package io.tidemark.common.metadata.image;
 
+import io.tidemark.common.audit.AuditTopic;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.record.ConfigChanged;
 import org.apache.kafka.common.internals.Topic;
@@ -25,7 +26,7 @@ public record ConfigsImage(TreePMap<ConfigResource, ConfigImage> byResource) {
      */
     public boolean isProtected(String topic) {
         String text = of(ConfigResource.topic(topic)).value("deletion.protection.enable");
-        return text == null ? Topic.isInternal(topic) || topic.equals(RegistryTopic.NAME)
+        return text == null ? Topic.isInternal(topic) || topic.equals(RegistryTopic.NAME) || AuditTopic.is(topic)
                 : Boolean.parseBoolean(text.strip());
     }
 

@@ -64,6 +64,7 @@ public final class ImageReplay {
     private QuorumImage quorum;
     private MirrorsImage mirrors;
     private DeletionsImage deletions;
+    private AuditImage audit;
     private UnknownRecords unknown;
 
     /** The next sequence of the new image, or {@link #UNCHANGED}. */
@@ -88,6 +89,7 @@ public final class ImageReplay {
         quorum = before.quorum();
         mirrors = before.mirrors();
         deletions = before.deletions();
+        audit = before.audit();
         unknown = before.unknownRecords();
     }
 
@@ -134,7 +136,7 @@ public final class ImageReplay {
             quorum = quorum.withNextSequence(sequenceAtEnd);
         TopicsReplay.Finished finished = topics.finished();
         ClusterImage after = new ClusterImage(endOffset, formed, backup, brokers, finished.image(), configs,
-                quotas, access, features, producerIds, quorum, mirrors, deletions, unknown);
+                quotas, access, features, producerIds, quorum, mirrors, deletions, audit, unknown);
         return new ClusterDelta(before, after, finished.deltas(), changed);
     }
 
@@ -175,6 +177,8 @@ public final class ImageReplay {
             case MIRROR_CHANGED, MIRROR_REMOVED, MIRRORED_TOPIC_CHANGED, MOVED_TOPIC_CHANGED ->
                 mirror(record);
             case BACKUP_CHANGED -> backup = record.getBackupChanged();
+            case AUDIT_EVENTS_QUEUED -> audit = audit.queued(record.getAuditEventsQueued());
+            case AUDIT_EVENTS_WRITTEN -> audit = audit.written(record.getAuditEventsWritten());
             case EVENT_NOT_SET -> keep(record);
             case NO_OP -> nothingButTheOffsetMoves();
             case SNAPSHOT_HEADER, SNAPSHOT_FOOTER -> throw endOfSnapshot();

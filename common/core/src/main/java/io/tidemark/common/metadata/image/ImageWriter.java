@@ -40,6 +40,7 @@ public final class ImageWriter implements Iterator<MetadataRecord> {
                 id -> record().setTopicHistory(image.deletions().storedHistory(id)));
         add(image.deletions().purged().values(), each -> record().setTopicHistory(each));
         addSettings(image);
+        add(image.audit().toRecords(), each -> record().setAuditEventsQueued(each));
         sections.add(image.unknownRecords().records().iterator());
     }
 

@@ -25,6 +25,8 @@ public final class KnownFeatures {
 
     /** The level of {@link #METADATA_VERSION} from which deleted topics are kept until they are purged. */
     public static final int WITH_DELETED_TOPICS = 4;
+    /** The level of {@link #METADATA_VERSION} from which there is an audit trail. */
+    public static final int WITH_AUDIT_TRAIL = 5;
 
     /**
      * The feature that determines how clients end transactions (KIP-890); from level 2 on each ends with a new producer
@@ -45,11 +47,11 @@ public final class KnownFeatures {
     public static final String SHARE_VERSION = "share.version";
 
     /** The levels of a new cluster. */
-    public static final Map<String, Integer> OF_NEW_CLUSTERS = Map.of(METADATA_VERSION, 4,
+    public static final Map<String, Integer> OF_NEW_CLUSTERS = Map.of(METADATA_VERSION, 5,
             TRANSACTION_VERSION, 2, GROUP_VERSION, 1, STREAMS_VERSION, 1, SHARE_VERSION, 2);
 
     /** All supported features. */
-    public static final List<SupportedFeature> ALL = List.of(feature(METADATA_VERSION, 1, 4),
+    public static final List<SupportedFeature> ALL = List.of(feature(METADATA_VERSION, 1, 5),
             feature(TRANSACTION_VERSION, 0, 2), feature(GROUP_VERSION, 0, 1), feature(STREAMS_VERSION, 0, 1),
             feature(SHARE_VERSION, 0, 2));
 
@@ -70,6 +72,11 @@ public final class KnownFeatures {
     /** Whether there are share groups (KIP-932). */
     public static boolean hasShareGroups(ClusterImage image) {
         return image.features().level(SHARE_VERSION) > 0;
+    }
+
+    /** Whether all nodes keep the audit trail's events and protect its topic. */
+    public static boolean hasAuditTrail(ClusterImage image) {
+        return image.features().level(METADATA_VERSION) >= WITH_AUDIT_TRAIL;
     }
 
     /** Returns why a controller with these features must not use an image, as a sentence; empty if it may. */

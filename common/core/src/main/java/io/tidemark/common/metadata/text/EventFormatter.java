@@ -3,6 +3,7 @@ package io.tidemark.common.metadata.text;
 import com.google.protobuf.Message;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.metadata.record.AuditEventsQueued;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.PartitionChanged;
 import io.tidemark.common.metadata.record.PartitionCreated;
@@ -61,11 +62,19 @@ public final class EventFormatter {
             case MIRROR_REMOVED -> "mirror " + record.getMirrorRemoved().getName() + " was removed";
             case MOVED_TOPIC_CHANGED -> MirrorEventFormatter.moved(record.getMovedTopicChanged());
             case BACKUP_CHANGED -> BackupEventFormatter.state(record.getBackupChanged());
+            case AUDIT_EVENTS_QUEUED -> queued(record.getAuditEventsQueued());
+            case AUDIT_EVENTS_WRITTEN ->
+                "the audit topic has the events up to " + record.getAuditEventsWritten().getSequence();
             case MIRRORED_TOPIC_CHANGED ->
                 topic(record.getMirroredTopicChanged().getTopicId(), before) + " is "
                         + MirrorEventFormatter.state(record.getMirroredTopicChanged());
         };
         return hasUnknownFields(record) ? text + " (and something that this version does not know)" : text;
+    }
+
+    private static String queued(AuditEventsQueued event) {
+        return event.getCount() + " audit events from " + event.getFirstSequence() + " on were "
+                + (event.getEvents().isEmpty() ? "dropped" : "queued");
     }
 
     private static String ofCluster(MetadataRecord record, @Nullable ClusterImage before) {

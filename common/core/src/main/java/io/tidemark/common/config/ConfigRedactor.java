@@ -1,4 +1,4 @@
-package io.tidemark.deploy.output;
+package io.tidemark.common.config;
 
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;

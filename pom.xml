@@ -45,6 +45,7 @@
     <module>broker/catalog</module>
     <module>broker/search</module>
     <module>broker/scheduler</module>
+    <module>broker/audit</module>
     <module>broker/console</module>
     <module>broker/rest</module>
     <module>broker/server</module>

@@ -1,6 +1,7 @@
 package io.tidemark.broker.backup;
 
 import com.google.protobuf.TextFormat;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.backup.job.JobQueue;
 import io.tidemark.broker.backup.point.CutSources;
 import io.tidemark.broker.backup.point.DiskOrigin;
@@ -13,6 +14,7 @@ import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.port.Disk;
@@ -21,7 +23,6 @@ import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.BackupPart;
 import io.tidemark.common.status.BackupRequest;
 import io.tidemark.common.status.BackupResponse;
-import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.text.Printable;
 import io.tidemark.replication.objectstore.LazyStore;
@@ -73,7 +74,8 @@ public final class BackupService implements BrokerService {
                 operation(isQuery.or(isStep).negate(),
                         OperationRule.<BackupRequest>onCluster(AclOperation.ALTER, AclOperation.DESCRIBE)
                                 .showingAll(),
-                        OperationAudit.each(BackupService::auditLines)));
+                        OperationAudit.each("Backup", BackupService::auditEvents).failingBy(BackupPart.class,
+                                part -> part.getBackup().getError())));
     }
 
     private NodeOperation<BackupRequest> operation(Predicate<BackupRequest> isWanted,
@@ -93,13 +95,13 @@ public final class BackupService implements BrokerService {
         return shown.build();
     }
 
-    private static Stream<String> auditLines(BackupRequest request) {
+    private static Stream<AuditDraft> auditEvents(BackupRequest request) {
         if (request.getPoll())
             return Stream.empty();
         String arguments = TextFormat.printer().emittingSingleLine(true)
                 .printToString(request.toBuilder().clearJobId());
-        return Stream.of(NodeStatusApi.NAME + " requests of the backup: "
-                + Printable.of(arguments.strip(), MAX_AUDITED_CHARS));
+        return Stream.of(AuditDraft.change(AuditResource.CLUSTER,
+                "requests " + Printable.of(arguments.strip(), MAX_AUDITED_CHARS)));
     }
 
     private void handle(OperationCall<BackupRequest> call) {

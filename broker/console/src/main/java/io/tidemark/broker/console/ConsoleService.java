@@ -1,6 +1,7 @@
 package io.tidemark.broker.console;
 
 import com.google.protobuf.Message;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.authentication.ListenerAuthentication;
 import io.tidemark.broker.console.login.ConsoleLogins;
 import io.tidemark.broker.console.login.OidcFlow;
@@ -23,12 +24,13 @@ import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.audit.AuditEntry.Kind;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.common.sasl.SaslMechanism;
 import io.tidemark.common.status.ConsolePart;
 import io.tidemark.common.status.Delegation;
-import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
 import java.io.IOException;
@@ -66,8 +68,9 @@ public final class ConsoleService implements BrokerService {
     public List<NodeOperation<?>> operations() {
         return List.of(new NodeOperation<>(NodeStatusRequest::hasDelegation, NodeStatusRequest::getDelegation,
                 OperationRule.onCluster(AclOperation.CLUSTER_ACTION, AclOperation.ALTER),
-                OperationAudit.oncePer(AUDIT_PERIOD, user -> NodeStatusApi.NAME + " acts for "
-                        + user.getPrincipalType() + ":" + user.getPrincipalName()),
+                OperationAudit.oncePer(AUDIT_PERIOD, "Delegate",
+                        user -> AuditDraft.of(Kind.LOGIN, AuditResource.user(user.getPrincipalName()),
+                                "acts for " + user.getPrincipalType() + ":" + user.getPrincipalName())),
                 this::delegate));
     }
 

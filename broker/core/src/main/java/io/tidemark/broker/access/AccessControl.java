@@ -4,6 +4,7 @@ import io.tidemark.broker.api.AccessDecision;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.CompletingResponder;
@@ -20,6 +21,7 @@ import io.tidemark.common.access.AclValidation;
 import io.tidemark.common.access.Authorizer;
 import io.tidemark.common.access.StandardAcl;
 import io.tidemark.common.access.StandardAuthorizer;
+import io.tidemark.common.audit.AuditActor;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.status.NodeStatusApi;
@@ -32,7 +34,6 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -48,13 +49,13 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
 
     private final Supplier<ClusterImage> images;
     private final AuditLog audit;
-    private volatile DeadLetterRights authorizer;
+    private volatile AuditTopicRights authorizer;
     private final Supplier<Authorizer> newest;
 
     AccessControl(Authorizer first, Supplier<ClusterImage> images, AuditLog audit) {
         this.images = images;
         this.audit = audit;
-        authorizer = new DeadLetterRights(first, images);
+        authorizer = new AuditTopicRights(new DeadLetterRights(first, images));
         newest = () -> authorizer;
     }
 
@@ -135,20 +136,20 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
     @Override
     public void auditRefusal(KafkaPrincipal principal, InetAddress host, String request,
             AccessRight missing) {
-        audit.refused(new ClientAccess(principal, host, authorizer, newest, _ -> {}), request, missing);
+        audit.refused(principal, host, request, missing);
     }
 
     @Override
-    public void auditChange(KafkaPrincipal principal, InetAddress host, String request, String change) {
-        audit.changed(AuditLog.actor(principal, host), request, Stream.of(change));
+    public Optional<AuditLog> auditLog() {
+        return Optional.of(audit);
     }
 
     @Override
     public void onDelta(ClusterDelta delta) {
         if (!StandardAuthorizer.isAffectedBy(delta)
-                || !(authorizer.configured() instanceof StandardAuthorizer standard))
+                || !(authorizer.others().configured() instanceof StandardAuthorizer standard))
             return;
-        authorizer = new DeadLetterRights(standard.after(delta), images);
+        authorizer = new AuditTopicRights(new DeadLetterRights(standard.after(delta), images));
         delta.acls().stream().map(delta.after().access().aclsById()::get).filter(Objects::nonNull)
                 .map(StandardAcl::of).forEach(AccessControl::warnIfIneffective);
     }
@@ -173,7 +174,7 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
     private void refused(ClientConnection connection, ClientAccess client, String request,
             AccessRight missing) {
         connection.activity().onRefused(request, missing);
-        audit.refused(client, request, missing);
+        audit.refused(client.principal(), client.host(), request, missing);
     }
 
     private ClientAccess access(ClientConnection connection, Consumer<AccessRight> onDenied) {
@@ -240,13 +241,14 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
                 next.handle(permitted, responder);
                 return;
             }
-            String name = ApiKeys.forId(request.header().requestApiKey()).name;
+            ApiKeys key = ApiKeys.forId(request.header().requestApiKey());
+            AuditActor actor = AuditActor.of(access.principal(), access.host());
+            // A plug-in keeps its ACLs itself, so the controller commits no event about them.
+            boolean isOfPlugin = plugin().isPresent() && PluginAcls.KEYS.contains(key);
             ClusterImage before = images.get();
-            audit.changed(access, name, changes.requested(permitted.body()));
-            next.handle(permitted, new CompletingResponder<>(responder, response -> {
-                audit.changed(access, name, changes.completed(permitted.body(), response, before));
-                return response;
-            }));
+            next.handle(permitted, new AuditedResponder<>(responder, changes.requested(permitted.body()).toList(),
+                    response -> changes.completed(permitted.body(), response, before),
+                    each -> audit.record(actor, key.name, isOfPlugin ? new AuditDraft(each.entry(), false) : each)));
         }
     }
 

@@ -1,7 +1,12 @@
 package io.tidemark.broker.access;
 
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.api.Forwarding;
+import io.tidemark.common.audit.AuditActor;
+import io.tidemark.common.audit.AuditEntry.Result;
+import io.tidemark.common.audit.AuditResource;
+import io.tidemark.common.metadata.record.AuditEventsWritten;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
 import io.tidemark.common.task.Outcome;
@@ -22,39 +27,49 @@ record AuditedForwarding(Forwarding controllers, AuditLog audit) implements Forw
     @Override
     public void forward(ApiKeys key, short version, ApiMessage body, String principal, long timeoutMs,
             Consumer<Outcome<ApiMessage>> done) {
-        controllers.forward(key, version, body, principal, timeoutMs, logging("This broker", body, done));
+        controllers.forward(key, version, body, principal, timeoutMs, logging(AuditActor.CLUSTER, body, done));
     }
 
     @Override
-    public void changeDeletedTopic(DeletedTopicsRequest request, Consumer<DeletedTopicsResponse> done) {
-        controllers.changeDeletedTopic(request, done);
+    public void changeDeletedTopic(DeletedTopicsRequest request, AuditActor actor,
+            Consumer<DeletedTopicsResponse> done) {
+        controllers.changeDeletedTopic(request, actor, done);
+    }
+
+    @Override
+    public void confirmAuditEvents(AuditEventsWritten written, Runnable done) {
+        controllers.confirmAuditEvents(written, done);
     }
 
     @Override
     public void forwardFor(ApiRequest<?> client, ApiKeys key, short version, ApiMessage body, long timeoutMs,
             Consumer<Outcome<ApiMessage>> done) {
-        String actor = AuditLog.actor(client.principal(), client.connection().remoteAddress());
+        AuditActor actor = AuditActor.of(client.principal(), client.connection().remoteAddress());
         controllers.forwardFor(client, key, version, body, timeoutMs, logging(actor, body, done));
     }
 
-    private Consumer<Outcome<ApiMessage>> logging(String actor, ApiMessage body,
+    private Consumer<Outcome<ApiMessage>> logging(AuditActor actor, ApiMessage body,
             Consumer<Outcome<ApiMessage>> done) {
         if (!(body instanceof CreateTopicsRequestData request))
             return done;
         return outcome -> {
-            audit.changed(actor, ApiKeys.CREATE_TOPICS.name, created(request, outcome));
+            created(request, outcome).forEach(each -> audit.record(actor, ApiKeys.CREATE_TOPICS.name, each));
             done.accept(outcome);
         };
     }
 
-    private static Stream<String> created(CreateTopicsRequestData request, Outcome<ApiMessage> outcome) {
+    private static AuditDraft created(String topic) {
+        return AuditDraft.change(AuditResource.topic(topic), topic + " (automatically)").inMetadata();
+    }
+
+    private static Stream<AuditDraft> created(CreateTopicsRequestData request, Outcome<ApiMessage> outcome) {
         return switch (outcome) {
             case Outcome.Answered<ApiMessage>(ApiMessage response) ->
                 ((CreateTopicsResponseData) response).topics().stream()
                         .filter(each -> each.errorCode() == Errors.NONE.code())
-                        .map(each -> each.name() + " (automatically)");
-            case Outcome.Unknown<ApiMessage> _ ->
-                request.topics().stream().map(each -> each.name() + " (automatically), outcome unknown");
+                        .map(each -> created(each.name()));
+            case Outcome.Unknown<ApiMessage> unknown -> request.topics().stream()
+                    .map(each -> created(each.name()).withOutcome(Result.UNKNOWN, unknown.reason()));
             case Outcome.NotDone<ApiMessage> _ -> Stream.empty();
         };
     }

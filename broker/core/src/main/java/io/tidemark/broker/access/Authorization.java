@@ -11,6 +11,7 @@ import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.access.Authorizer;
 import io.tidemark.common.access.AuthorizerPlugin;
 import io.tidemark.common.access.StandardAuthorizer;
+import io.tidemark.common.audit.AuditSink;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -26,19 +27,20 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 public interface Authorization extends RequestFilter {
     /** Returns the authorization of a node whose authorizer, if it has one, is not a plug-in. */
     static Authorization of(NodeConfig config, Supplier<ClusterImage> images, Clock clock) {
-        if (SecurityKeys.isAuthorizerPlugin(config.get(SecurityKeys.AUTHORIZER_CLASS_NAME)))
-            throw new IllegalArgumentException("ACLs must not decide in place of the configured plug-in");
-        return AccessSettings.of(config)
-                .map(settings -> StandardAuthorizer.of(settings, images.get()))
-                .<Authorization>map(authorizer -> new AccessControl(authorizer, images, new AuditLog(clock)))
-                .orElseGet(NoAuthorizer::new);
+        return of(config, Optional.empty(), images, clock, AuditSink.NONE);
     }
 
     /** Returns the authorization that the node is configured with. */
     static Authorization of(NodeConfig config, Optional<AuthorizerPlugin> plugin,
-            Supplier<ClusterImage> images, Clock clock) {
-        return plugin.isEmpty() ? of(config, images, clock)
-                : new PluginAccessControl(plugin.get(), images, new AuditLog(clock));
+            Supplier<ClusterImage> images, Clock clock, AuditSink trail) {
+        if (plugin.isPresent())
+            return new PluginAccessControl(plugin.get(), images, new AuditLog(clock, trail));
+        if (SecurityKeys.isAuthorizerPlugin(config.get(SecurityKeys.AUTHORIZER_CLASS_NAME)))
+            throw new IllegalArgumentException("ACLs must not decide in place of the configured plug-in");
+        return AccessSettings.of(config)
+                .map(settings -> StandardAuthorizer.of(settings, images.get()))
+                .<Authorization>map(authorizer -> new AccessControl(authorizer, images, new AuditLog(clock, trail)))
+                .orElseGet(NoAuthorizer::new);
     }
 
     /** Returns the stages of requests that pass another filter before they are refused. It may call {@link #isBroker}. */
@@ -77,14 +79,14 @@ public interface Authorization extends RequestFilter {
     /** Returns whether the client of a request may write to a topic. */
     TopicRights writableTopics();
 
-    /** Returns whether a client has a right. For requests that do not pass the router, as are the next two. */
+    /** Returns whether a client has a right. For requests that do not pass the router, as is the next method. */
     boolean isAllowed(KafkaPrincipal principal, InetAddress host, AccessRight right);
 
     /** Writes to the audit log that a request was refused for lack of a right. */
     void auditRefusal(KafkaPrincipal principal, InetAddress host, String request, AccessRight missing);
 
-    /** Writes a change to the audit log. */
-    void auditChange(KafkaPrincipal principal, InetAddress host, String request, String change);
+    /** Returns the log for events that no rule describes. A node without an authorizer has none. */
+    Optional<AuditLog> auditLog();
 
     /** Applies changed ACLs. Called on the shard that applies the metadata. */
     void onDelta(ClusterDelta delta);

@@ -1,12 +1,15 @@
 package io.tidemark.broker.access;
 
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.common.access.StandardAcl;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.metadata.image.ClusterImage;
+import io.tidemark.common.metadata.record.DelegationTokenChanged;
 import io.tidemark.common.sasl.TokenSecret;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -23,6 +26,8 @@ import org.apache.kafka.common.message.RenewDelegationTokenRequestData;
 import org.apache.kafka.common.message.RenewDelegationTokenResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Describes the changes that only a response names, for the audit log: the ACLs that a filter has matched, topics that
@@ -32,11 +37,11 @@ final class ChangeResult {
     private ChangeResult() {}
 
     /**
-     * Returns one text for each change.
+     * Returns one draft for each change.
      *
      * @param before the metadata when the request arrived, in which a token is found by its HMAC
      */
-    static Stream<String> describe(ApiMessage request, ApiMessage response, ClusterImage before) {
+    static Stream<AuditDraft> describe(ApiMessage request, ApiMessage response, ClusterImage before) {
         return switch (request) {
             case DeleteAclsRequestData _ -> removedAcls((DeleteAclsResponseData) response);
             case DeleteTopicsRequestData it -> deletedById(it, (DeleteTopicsResponseData) response);
@@ -50,50 +55,48 @@ final class ChangeResult {
         };
     }
 
-    private static Stream<String> removedAcls(DeleteAclsResponseData response) {
+    private static Stream<AuditDraft> removedAcls(DeleteAclsResponseData response) {
         return response.filterResults().stream().flatMap(each -> each.matchingAcls().stream())
-                .map(each -> "removed " + new StandardAcl(each.resourceType(), each.resourceName(),
+                .map(each -> new StandardAcl(each.resourceType(), each.resourceName(),
                         each.patternType(), each.principal(), each.host(), each.operation(),
                         each.permissionType()))
-                .distinct();
+                .distinct()
+                .map(each -> ForwardedChange.acl(each, "removed ").withValues(each.properties(), Map.of()));
     }
 
-    private static Stream<String> deletedById(DeleteTopicsRequestData request,
+    private static Stream<AuditDraft> deletedById(DeleteTopicsRequestData request,
             DeleteTopicsResponseData response) {
         Set<Uuid> ids = request.topics().stream().filter(each -> each.name() == null)
                 .map(DeleteTopicState::topicId).collect(Collectors.toSet());
         return response.responses().stream()
                 .filter(each -> each.errorCode() == Errors.NONE.code() && ids.contains(each.topicId()))
-                .map(each -> each.topicId() + " was " + each.name());
+                .map(each -> AuditDraft.change(AuditResource.topic(each.name()),
+                        each.topicId() + " was " + each.name()));
     }
 
-    private static Stream<String> createdToken(CreateDelegationTokenRequestData request,
+    private static Stream<AuditDraft> createdToken(CreateDelegationTokenRequestData request,
             CreateDelegationTokenResponseData response) {
         if (response.errorCode() != Errors.NONE.code())
-            return ifUnknown(response.errorCode(), () -> "a token of "
+            return ofToken("", response.errorCode(), "a token of "
                     + (request.ownerPrincipalName() == null ? "its own" : request.ownerPrincipalName()));
-        return Stream.of("token %s of %s:%s, renewers %s, expires %s".formatted(response.tokenId(),
+        return ofToken(response.tokenId(), response.errorCode(), "token %s of %s:%s, renewers %s, expires %s".formatted(response.tokenId(),
                 response.principalType(), response.principalName(),
                 request.renewers().stream().map(each -> each.principalType() + ":" + each.principalName())
                         .toList(),
                 Instant.ofEpochMilli(response.expiryTimestampMs())));
     }
 
-    private static Stream<String> changedToken(byte[] hmac, short error, long expiryMs, ClusterImage before) {
-        return error == Errors.NONE.code()
-                ? Stream.of(token(hmac, before) + ", expires " + Instant.ofEpochMilli(expiryMs))
-                : ifUnknown(error, () -> token(hmac, before));
+    private static Stream<AuditDraft> changedToken(byte[] hmac, short error, long expiryMs,
+            ClusterImage before) {
+        DelegationTokenChanged token = before.access().token(TokenSecret.digest(hmac));
+        String expiry = error == Errors.NONE.code() ? ", expires " + Instant.ofEpochMilli(expiryMs) : "";
+        return token == null ? ofToken("", error, "a token that this broker does not know yet" + expiry)
+                : ofToken(token.getTokenId(), error,
+                        "token " + token.getTokenId() + " of " + token.getOwner() + expiry);
     }
 
-    /** A request that timed out may have been carried out; after any other error it was not. */
-    private static Stream<String> ifUnknown(short error, Supplier<String> change) {
-        return error == Errors.REQUEST_TIMED_OUT.code() ? Stream.of(change.get() + ", outcome unknown")
-                : Stream.empty();
-    }
-
-    private static String token(byte[] hmac, ClusterImage image) {
-        return Optional.ofNullable(image.access().token(TokenSecret.digest(hmac)))
-                .map(each -> "token " + each.getTokenId() + " of " + each.getOwner())
-                .orElse("a token that this broker does not know yet");
+    private static Stream<AuditDraft> ofToken(String id, short error, String summary) {
+        return Stream.of(AuditDraft.change(AuditResource.of(ResourceType.DELEGATION_TOKEN, id), summary)
+                .withErrors(List.of(new ApiError(error, null))));
     }
 }

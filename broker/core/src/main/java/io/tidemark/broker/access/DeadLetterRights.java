@@ -52,7 +52,7 @@ record DeadLetterRights(Authorizer configured, Supplier<ClusterImage> images) im
     }
 
     /** Such a principal can fetch every topic as a follower anyway. */
-    private boolean isBroker(KafkaPrincipal principal, InetAddress host) {
+    boolean isBroker(KafkaPrincipal principal, InetAddress host) {
         return configured.isAllowed(principal, host, AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER,
                 Resource.CLUSTER_NAME);
     }

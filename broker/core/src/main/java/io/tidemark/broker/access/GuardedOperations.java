@@ -1,14 +1,19 @@
 package io.tidemark.broker.access;
 
 import com.google.protobuf.Message;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.NodeOperations;
 import io.tidemark.broker.operation.NodeOperations.Requested;
 import io.tidemark.broker.operation.OperationAudit;
+import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.operation.VisibleStatus;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.audit.AuditActor;
+import io.tidemark.common.audit.AuditEntry.Result;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.NodeStatusResponse;
@@ -58,15 +63,36 @@ record GuardedOperations(NodeOperations operations, Supplier<ClusterImage> image
      */
     void run(ClientConnection connection, Admission admission, Responder<?> responder,
             Consumer<Supplier<ApiMessage>> respond) {
-        admission.permitted().forEach(each -> log(admission.client(), each));
+        AuditActor actor = AuditActor.of(admission.client().principal(), admission.client().host());
         NodeStatusResponse own = operations.ownStatus().get();
-        NodeOperations.run(connection, admission.permitted(), responder,
+        NodeOperations.run(connection,
+                admission.permitted().stream().<Requested<?>>map(each -> audited(actor, each)).toList(), responder,
                 results -> respond.accept(() -> response(admission, own, results)));
     }
 
-    private <Q> void log(ClientAccess client, Requested<Q> requested) {
-        OperationAudit<Q> rule = requested.operation().auditRule();
-        rule.events().apply(requested.arguments()).forEach(each -> audit.did(client, each, rule.period()));
+    /** Returns the same operation with a handler that records its events when it has its result. */
+    private <Q> Requested<Q> audited(AuditActor actor, Requested<Q> requested) {
+        NodeOperation<Q> operation = requested.operation();
+        List<AuditDraft> events = operation.auditRule().events().apply(requested.arguments()).toList();
+        if (events.isEmpty())
+            return requested;
+        Consumer<OperationCall<Q>> handler = call -> operation.handler()
+                .accept(new OperationCall<>(call.connection(), call.arguments(), result -> {
+                    events.forEach(each -> record(actor, operation.auditRule(), each, result));
+                    call.done().accept(result);
+                }));
+        return new Requested<>(new NodeOperation<>(operation.isRequested(), operation.arguments(),
+                operation.accessRule(), operation.auditRule(), handler), requested.arguments());
+    }
+
+    private void record(AuditActor actor, OperationAudit<?> rule, AuditDraft event,
+            Optional<List<Message>> result) {
+        AuditDraft ended = result.map(parts -> event.withErrors(parts.stream().flatMap(rule.errors()).toList()))
+                .orElseGet(() -> event.withOutcome(Result.UNKNOWN, AuditedResponder.NO_RESPONSE));
+        if (rule.period().isZero())
+            audit.record(actor, rule.action(), ended);
+        else
+            audit.recordOncePer(rule.period(), actor, rule.action(), ended);
     }
 
     private ApiMessage response(Admission admission, NodeStatusResponse own, List<List<Message>> results) {

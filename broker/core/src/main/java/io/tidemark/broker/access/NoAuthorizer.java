@@ -10,6 +10,7 @@ import io.tidemark.broker.operation.NodeOperations;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import java.net.InetAddress;
+import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.slf4j.Logger;
@@ -70,7 +71,9 @@ public final class NoAuthorizer implements Authorization {
             AccessRight missing) {}
 
     @Override
-    public void auditChange(KafkaPrincipal principal, InetAddress host, String request, String change) {}
+    public Optional<AuditLog> auditLog() {
+        return Optional.empty();
+    }
 
     /** Only warns, since the controllers let no ACLs in but those that are copied into a wholly open cluster. */
     @Override

@@ -1,6 +1,7 @@
 package io.tidemark.broker.access;
 
 import io.tidemark.common.access.AccessSettings;
+import io.tidemark.common.audit.AuditTopic;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.id.AutomaticLetterTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -46,13 +47,16 @@ public record TopicReaders(Set<Grantee> allowed, Set<Grantee> denied) {
 
     static TopicReaders of(String topic, Collection<AclAdded> acls, boolean allowsWithoutAcl) {
         List<AclAdded> matching = acls.stream().filter(each -> matches(each, topic)).toList();
-        return matching.isEmpty() && allowsWithoutAcl ? new TopicReaders(Set.of(EVERYBODY), Set.of())
+        return matching.isEmpty() && allowsWithoutAcl && !AuditTopic.is(topic) ? new TopicReaders(Set.of(EVERYBODY), Set.of())
                 : new TopicReaders(grantees(matching, AclPermissionType.ALLOW),
                         grantees(matching, AclPermissionType.DENY));
     }
 
     private static boolean matches(AclAdded acl, String topic) {
         String name = acl.getResourceName();
+        if (AuditTopic.is(topic) && acl.getPermissionType() == AclPermissionType.ALLOW.code()
+                && !(acl.getPatternType() == PatternType.LITERAL.code() && name.equals(topic)))
+            return false;
         return acl.getResourceType() == ResourceType.TOPIC.code()
                 && (acl.getPatternType() == PatternType.PREFIXED.code()
                         ? topic.startsWith(name) : name.equals(topic) || name.equals("*"));

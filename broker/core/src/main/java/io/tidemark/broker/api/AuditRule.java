@@ -8,22 +8,22 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * Describes for the audit log what a permitted request changes in the cluster: one text for each change, without
- * secrets.
+ * Describes for the audit log what a permitted request changes in the cluster: one draft for each change, without
+ * secrets. The audit log finds the outcome of each in the response.
  *
  * @param <Q> the request
  */
 @FunctionalInterface
 public interface AuditRule<Q extends ApiMessage> {
     /** Returns the changes that a request names; none if it only validates them. */
-    Stream<String> requested(Q request);
+    Stream<AuditDraft> requested(Q request);
 
     /**
-     * Returns the changes that only the response names.
+     * Returns the changes, with their outcomes, that only the response names.
      *
      * @param before the metadata when the request arrived
      */
-    default Stream<String> completed(Q request, ApiMessage response, ClusterImage before) {
+    default Stream<AuditDraft> completed(Q request, ApiMessage response, ClusterImage before) {
         return Stream.empty();
     }
 

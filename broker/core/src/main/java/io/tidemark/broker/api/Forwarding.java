@@ -1,6 +1,8 @@
 package io.tidemark.broker.api;
 
 import io.tidemark.common.access.AccessSettings;
+import io.tidemark.common.audit.AuditActor;
+import io.tidemark.common.metadata.record.AuditEventsWritten;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
 import io.tidemark.common.task.Outcome;
@@ -31,8 +33,14 @@ public interface Forwarding {
         forward(key, version, body, AccessSettings.plain(client.principal()).toString(), timeoutMs, done);
     }
 
+    /** Tells the controller which queued events the audit topic has; {@code done} runs on any thread, also after a failure. */
+    default void confirmAuditEvents(AuditEventsWritten written, Runnable done) {
+        done.run();
+    }
+
     /** Forwards a change of a deleted topic; {@code done} is called once, on any thread. */
-    default void changeDeletedTopic(DeletedTopicsRequest request, Consumer<DeletedTopicsResponse> done) {
+    default void changeDeletedTopic(DeletedTopicsRequest request, AuditActor actor,
+            Consumer<DeletedTopicsResponse> done) {
         done.accept(DeletedTopicsResponse.newBuilder().setError("Only Kafka's requests are forwarded here.")
                 .build());
     }

@@ -3,6 +3,7 @@ package io.tidemark.broker.operation;
 import com.google.protobuf.Message;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.Responder;
+import io.tidemark.common.audit.AuditActor;
 import io.tidemark.common.wire.NodeStatusBody;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,11 @@ import java.util.function.Consumer;
  */
 public record OperationCall<Q>(ClientConnection connection, Q arguments,
         Consumer<Optional<List<Message>>> done) implements Responder<NodeStatusBody> {
+    /** Returns the client, for the audit trail. */
+    public AuditActor actor() {
+        return AuditActor.of(connection.principal(), connection.remoteAddress());
+    }
+
     public void complete(Message.Builder part) {
         done.accept(Optional.of(List.of(part.build())));
     }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.repair;
 
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
@@ -7,9 +8,9 @@ import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
-import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.status.NodeStatusRequest;
 import io.tidemark.common.status.ScrubPart;
 import io.tidemark.common.status.ScrubRequest;
@@ -71,7 +72,7 @@ public final class RequestedScrubs {
                 OperationRule.requiring(
                         (_, client) -> client.mayOnCluster(AclOperation.CLUSTER_ACTION) ? List.of(describe)
                                 : List.of(AccessRight.onCluster(AclOperation.ALTER), describe)),
-                OperationAudit.each(this::auditEvents), call -> progress(call.arguments(), status -> {
+                OperationAudit.each("Scrub", this::auditEvents), call -> progress(call.arguments(), status -> {
                     if (status == null)
                         call.closeConnection();
                     else
@@ -80,10 +81,10 @@ public final class RequestedScrubs {
     }
 
     /** A client repeats its request until the scrub ends; only the first one is logged. */
-    private Stream<String> auditEvents(ScrubRequest scrub) {
+    private Stream<AuditDraft> auditEvents(ScrubRequest scrub) {
         return auditedId.getAndSet(scrub.getId()) == scrub.getId() ? Stream.empty()
-                : Stream.of(NodeStatusApi.NAME
-                        + " scrubs " + (scrub.getTopicsCount() == 0 ? "all topics" : scrub.getTopicsList()));
+                : Stream.of(AuditDraft.change(AuditResource.CLUSTER,
+                        "scrubs " + (scrub.getTopicsCount() == 0 ? "all topics" : scrub.getTopicsList())));
     }
 
     /**

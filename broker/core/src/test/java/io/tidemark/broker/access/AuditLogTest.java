@@ -3,9 +3,13 @@ package io.tidemark.broker.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.api.ApiRequest;
-import io.tidemark.broker.api.ClientAccess;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.net.SimulatedClient;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.audit.AuditActor;
+import io.tidemark.common.audit.AuditEntry;
+import io.tidemark.common.audit.AuditEntry.Result;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.DelegationTokenChanged;
 import io.tidemark.common.metadata.record.MetadataRecord;
@@ -15,6 +19,7 @@ import io.tidemark.sim.SimulatedClock;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -50,32 +55,66 @@ import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
 
 class AuditLogTest {
-    private static final ClientAccess ANN = TestAccess.of(new KafkaPrincipal("User", "ann"),
-            InetAddress.ofLiteral("10.1.2.3"), TestAccess.ALLOW_ALL);
+    private static final KafkaPrincipal PRINCIPAL = new KafkaPrincipal("User", "ann");
+    private static final InetAddress HOST = InetAddress.ofLiteral("10.1.2.3");
+    private static final AuditActor ANN = AuditActor.of(PRINCIPAL, HOST);
 
     private final SimulatedClock clock = new SimulatedClock();
     private final List<String> refusals = new ArrayList<>();
     private final List<String> changes = new ArrayList<>();
-    private final AuditLog log = new AuditLog(clock, refusals::add, changes::add);
+    private final List<AuditEntry> trail = new ArrayList<>();
+    private final AuditLog log = new AuditLog(clock, trail::add, refusals::add, changes::add);
 
     private void refuse(String topic) {
-        log.refused(ANN, ApiKeys.PRODUCE.name,
+        log.refused(PRINCIPAL, HOST, ApiKeys.PRODUCE.name,
                 new AccessRight(AclOperation.WRITE, ResourceType.TOPIC, topic));
     }
 
+    private void record(ApiMessage request, Stream<AuditDraft> drafts) {
+        drafts.forEach(each -> log.record(ANN, ApiKeys.forId(request.apiKey()).name, each));
+    }
+
     private void permitted(ApiMessage request) {
-        log.changed(ANN, ApiKeys.forId(request.apiKey()).name, new ForwardedChange<>().requested(request));
+        record(request, new ForwardedChange<>().requested(request));
     }
 
     private void completed(ApiMessage request, ApiMessage response, ClusterImage before) {
-        log.changed(ANN, ApiKeys.forId(request.apiKey()).name,
-                new ForwardedChange<>().completed(request, response, before));
+        record(request, new ForwardedChange<>().completed(request, response, before));
+    }
+
+    @Test
+    void eachChangeHasItsOutcomeAndTheTrailGetsThoseThatTheMetadataLacks() {
+        CreateTopicsRequestData request = new CreateTopicsRequestData();
+        CreateTopicsResponseData response = new CreateTopicsResponseData();
+        List.of("good", "bad", "late").forEach(each -> request.topics().add(new CreatableTopic().setName(each)));
+        Map.of("good", Errors.NONE, "bad", Errors.INVALID_REPLICATION_FACTOR, "late", Errors.REQUEST_TIMED_OUT)
+                .forEach((name, error) -> response.topics().add(new CreatableTopicResult().setName(name)
+                        .setErrorCode(error.code()).setErrorMessage(null)));
+
+        record(request, ResponseOutcomes.apply(new ForwardedChange<>().requested(request).toList(), response)
+                .stream());
+
+        assertThat(changes).map(each -> each.replace("User:ann from 10.1.2.3: ", "")).containsExactly(
+                "CreateTopics good", "CreateTopics bad, failed: INVALID_REPLICATION_FACTOR",
+                "CreateTopics late, outcome unknown: REQUEST_TIMED_OUT");
+        assertThat(trail).map(each -> each.resource() + " " + each.outcome())
+                .containsExactly("topic/bad FAILURE", "topic/late UNKNOWN");
+    }
+
+    @Test
+    void aChangeOfWhichOnlySomePartsFailIsNoFailure() {
+        AuditDraft draft = AuditDraft.change(AuditResource.topic("orders"), "orders")
+                .withErrors(List.of(ApiError.NONE, new ApiError(Errors.OFFSET_OUT_OF_RANGE, null)));
+
+        assertThat(draft.entry().outcome()).isEqualTo(Result.UNKNOWN);
+        assertThat(draft.entry().reason()).isEqualTo("1 of 2 parts: OFFSET_OUT_OF_RANGE");
     }
 
     @Test
@@ -150,7 +189,7 @@ class AuditLogTest {
 
     @Test
     void aChangeCannotForgeALine() {
-        log.changed(ANN, ApiKeys.DELETE_GROUPS.name, Stream.of("a\r\nb"));
+        log.record(ANN, ApiKeys.DELETE_GROUPS.name, AuditDraft.change(AuditResource.group("a"), "a\r\nb"));
         assertThat(changes).containsExactly("User:ann from 10.1.2.3: DeleteGroups a??b");
     }
 
@@ -197,7 +236,8 @@ class AuditLogTest {
         assertThat(changes).map(each -> each.replace("User:ann from 10.1.2.3: ", "")).containsExactly(
                 "CreateDelegationToken token ID of User:bob, renewers [], expires 1970-01-01T00:00:01Z",
                 "RenewDelegationToken token ID of User:bob, expires 1970-01-01T00:00:02Z",
-                "ExpireDelegationToken token ID of User:bob, outcome unknown");
+                "ExpireDelegationToken token ID of User:bob, failed: DELEGATION_TOKEN_OWNER_MISMATCH",
+                "ExpireDelegationToken token ID of User:bob, outcome unknown: REQUEST_TIMED_OUT");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.access.Acls;
 import io.tidemark.common.access.StandardAuthorizer;
+import io.tidemark.common.audit.AuditSink;
 import io.tidemark.common.id.AutomaticLetterTopic;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -40,7 +41,7 @@ class DeadLetterRightsTest {
     private AccessControl control(boolean allowsWithoutAcl) {
         return new AccessControl(
                 StandardAuthorizer.of(new AccessSettings(Set.of(), allowsWithoutAcl), image),
-                () -> image, new AuditLog(SystemClock.INSTANCE));
+                () -> image, new AuditLog(SystemClock.INSTANCE, AuditSink.NONE));
     }
 
     private static String lettersOf(String source) {

@@ -5,6 +5,7 @@ import io.tidemark.broker.operation.NodeOperations;
 import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.audit.AuditSink;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.status.NodeStatusRequest;
@@ -23,7 +24,7 @@ public final class OperationClient {
 
     public OperationClient(NodeOperations operations, ClusterImage image, Clock clock,
             Consumer<String> audit) {
-        guarded = new GuardedOperations(operations, () -> image, new AuditLog(clock, audit, audit));
+        guarded = new GuardedOperations(operations, () -> image, new AuditLog(clock, AuditSink.NONE, audit, audit));
     }
 
     /** Asks a service for its part of the cluster's status, without access control. */

@@ -1,8 +1,10 @@
 package io.tidemark.broker.http;
 
 import io.tidemark.broker.access.Authorization;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.Authorizer;
+import io.tidemark.common.audit.AuditActor;
 import java.net.InetAddress;
 import java.util.Optional;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -27,7 +29,7 @@ record AuthorizedCaller(KafkaPrincipal principal, InetAddress host,
     }
 
     @Override
-    public void auditChange(String request, String change) {
-        authorization.auditChange(principal, host, request, change);
+    public void audit(String request, AuditDraft event) {
+        authorization.auditLog().ifPresent(log -> log.record(AuditActor.of(principal, host), request, event));
     }
 }

@@ -53,7 +53,11 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
     record Verified(KafkaPrincipal user, LoginAccount account, BooleanSupplier isCurrent) implements Result {}
 
     /** The fields are those of {@link Objection}. */
-    record Denied(String kind, String sentence) implements Result {}
+    record Denied(String kind, String sentence, String user) implements Result {
+        Denied(String kind, String sentence) {
+            this(kind, sentence, "");
+        }
+    }
 
     /** Returns the user for whom a header has a password. */
     static Optional<String> userOf(String header) {
@@ -84,7 +88,7 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
             return MALFORMED;
         String user = pair.group(1);
         Result result = new Denied("unknown user",
-                "User:" + user + " has no password for " + offered.labels());
+                "User:" + user + " has no password for " + offered.labels(), user);
         for (String label : offered.labels()) {
             Optional<Result> next = password(offered.find(label).orElseThrow(), user, pair.group(2));
             result = next.orElse(result);
@@ -124,7 +128,7 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
                 ? new Verified(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, key.user()),
                         new LoginAccount.ScramUser(key),
                         () -> Objects.equals(stored, access.get().credential(key)))
-                : new Denied("wrong password", "User:" + key.user() + " sent a wrong password"));
+                : new Denied("wrong password", "User:" + key.user() + " sent a wrong password", key.user()));
     }
 
     /** Plays the client's part of SCRAM, since plug-ins expect a whole login. */
@@ -186,7 +190,8 @@ record CredentialCheck(ListenerAuthentication listener, Supplier<AccessImage> ac
                     : untilExpiry(complete.principal(), login.account(),
                             complete.expiresAtMs().orElse(Long.MAX_VALUE));
             case LoginProgress.Refused refused ->
-                new Denied(refused.objection().kind(), refused.objection().sentence());
+                new Denied(refused.objection().kind(), refused.objection().sentence(),
+                        refused.objection().user());
             case LoginProgress.Challenge _ -> MALFORMED;
         };
     }

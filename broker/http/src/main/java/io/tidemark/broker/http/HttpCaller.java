@@ -1,5 +1,6 @@
 package io.tidemark.broker.http;
 
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.Authorizer;
 import java.net.InetAddress;
@@ -24,6 +25,6 @@ public interface HttpCaller {
     /** Writes to the audit log that a request was refused for lack of a right. */
     void auditRefusal(String request, AccessRight missing);
 
-    /** Writes a change to the audit log. */
-    void auditChange(String request, String change);
+    /** Writes an event to the audit log. */
+    void audit(String request, AuditDraft event);
 }

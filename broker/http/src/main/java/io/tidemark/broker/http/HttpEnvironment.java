@@ -1,12 +1,14 @@
 package io.tidemark.broker.http;
 
 import io.tidemark.broker.net.admission.ConnectionQuota;
+import io.tidemark.broker.net.security.ClientAudit;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Randomness;
+import io.tidemark.common.sasl.Objection;
 import java.net.InetAddress;
 import java.util.function.Supplier;
 
@@ -20,8 +22,17 @@ import java.util.function.Supplier;
 public record HttpEnvironment(NodeConfig config, Clock clock, Randomness randomness, FaultHandler faults,
         ConnectionSecurity security, Supplier<AccessImage> access, ConnectionQuota quota) {
 
+    static final String NO_LOGIN = "no login";
+
     /** Logs a refused client, as the Kafka listeners do. */
     void logRefusal(String cause, InetAddress client, String sentence) {
-        security.refusals().add("http: " + cause, client, "on http.listener, " + sentence);
+        logRefusal(new Objection(cause, sentence), client);
+    }
+
+    void logRefusal(Objection objection, InetAddress client) {
+        security.refusals().add("http: " + objection.kind(), client, "on http.listener, " + objection.sentence());
+        // Many clients send their password only after they were asked for it.
+        if (!objection.kind().equals(NO_LOGIN))
+            security.audit().onFailedLogin(objection, client, ClientAudit.HTTP_LOGIN);
     }
 }

@@ -11,6 +11,7 @@ import io.tidemark.broker.http.PasswordGuesses.Source;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.sasl.LoginOrigin;
 import io.tidemark.common.sasl.LoginThreads;
+import io.tidemark.common.sasl.Objection;
 import io.tidemark.common.sasl.SaslMechanism;
 import io.tidemark.common.sasl.TokenSecret;
 import java.net.InetAddress;
@@ -75,7 +76,7 @@ final class HttpLogins {
             Source source) {
         InetAddress client = source.address();
         if (header == null) {
-            node.logRefusal("no login", client, "it sent neither a password nor a token");
+            node.logRefusal(HttpEnvironment.NO_LOGIN, client, "it sent neither a password nor a token");
             return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.UNAUTHORIZED,
                     "A login is required: send the password (Basic) or the token (Bearer) of a user of the cluster."));
         }
@@ -87,8 +88,8 @@ final class HttpLogins {
         // Before the cache, whose answer would tell a right guess from a wrong one.
         Optional<String> user = CredentialCheck.userOf(header);
         if (user.isPresent() && !guesses.tryAdd(source, user.get(), guess)) {
-            node.logRefusal("too many attempts", client,
-                    "it has sent too many wrong passwords, the last one for User:" + user.get());
+            node.logRefusal(new Objection("too many attempts",
+                    "it has sent too many wrong passwords, the last one for User:" + user.get(), user.get()), client);
             return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.TOO_MANY_REQUESTS,
                     "Too many wrong passwords for this user from this address; try again in five minutes."));
         }
@@ -175,7 +176,7 @@ final class HttpLogins {
         }
 
         private void refuse(Denied denied, HttpResponseStatus status, String message) {
-            node.logRefusal(denied.kind(), client, denied.sentence());
+            node.logRefusal(new Objection(denied.kind(), denied.sentence(), denied.user()), client);
             loop.schedule(listener.failureDelayMs(), () -> {
                 end();
                 outcome.completeExceptionally(new HttpRefusal(status, message));

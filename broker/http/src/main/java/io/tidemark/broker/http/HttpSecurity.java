@@ -6,6 +6,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.tidemark.broker.authentication.ListenerAuthentication;
 import io.tidemark.broker.http.PasswordGuesses.Source;
+import io.tidemark.broker.net.security.ClientAudit;
 import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.port.Shard;
@@ -150,6 +151,10 @@ final class HttpSecurity {
         return CompletableFuture
                 .failedFuture(new HttpRefusal(HttpResponseStatus.FORBIDDEN,
                         "Failed to authenticate: " + reason + "."));
+    }
+
+    void onLogin(KafkaPrincipal user, InetAddress client) {
+        node.security().audit().onLogin(user, client, ClientAudit.HTTP_LOGIN);
     }
 
     /** Returns the values of the header WWW-Authenticate. */

@@ -1,6 +1,7 @@
 package io.tidemark.broker.http;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.AuthorizerPlugin;
 import io.tidemark.common.port.Shard;
@@ -102,9 +103,9 @@ record PluginAuthorizedApplication(HttpApplication application, AuthorizerPlugin
         }
 
         @Override
-        public void auditChange(String request, String change) {
+        public void audit(String request, AuditDraft event) {
             hasChanged = true;
-            caller.auditChange(request, change);
+            caller.audit(request, event);
         }
     }
 }

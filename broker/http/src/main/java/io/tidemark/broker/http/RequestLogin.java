@@ -60,12 +60,14 @@ public final class RequestLogin {
     }
 
     private CompletableFuture<HttpCaller> attach(CompletableFuture<HttpUser> login) {
-        return login
-                .thenCompose(user -> user.tryAttach()
-                        ? CompletableFuture.completedFuture(
-                                new AuthorizedCaller(user.principal(), source.address(), authorization))
-                        : CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.UNAUTHORIZED,
-                                "The user has been removed.")));
+        return login.thenCompose(user -> {
+            if (!user.tryAttach())
+                return CompletableFuture.failedFuture(
+                        new HttpRefusal(HttpResponseStatus.UNAUTHORIZED, "The user has been removed."));
+            security.onLogin(user.principal(), source.address());
+            return CompletableFuture
+                    .completedFuture(new AuthorizedCaller(user.principal(), source.address(), authorization));
+        });
     }
 
     public Executor loop() {

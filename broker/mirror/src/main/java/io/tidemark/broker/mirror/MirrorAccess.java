@@ -1,7 +1,9 @@
 package io.tidemark.broker.mirror;
 
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.operation.VisibleStatus;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.MirrorsImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -17,7 +19,6 @@ import io.tidemark.common.mirror.MirrorFinding;
 import io.tidemark.common.mirror.MirrorPart;
 import io.tidemark.common.mirror.MirrorRequest;
 import io.tidemark.common.mirror.MirrorResponse;
-import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.text.Printable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -45,7 +46,7 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
         return OperationRule.<MirrorRequest>onCluster(AclOperation.ALTER, AclOperation.DESCRIBE).showingAll();
     }
 
-    static Stream<String> auditLines(MirrorRequest request, TopicsImage topics) {
+    static Stream<AuditDraft> auditEvents(MirrorRequest request, TopicsImage topics) {
         Stream<String> actions = switch (request.getOperationCase()) {
             case CHECK -> Stream.of("check " + MirrorEventFormatter.settings(request.getCheck()));
             case SYNCHRONIZE -> Stream.of("synchronize");
@@ -54,9 +55,9 @@ record MirrorAccess(VisibleStatus visible, MirrorsImage mirrors) {
             case CHANGE -> actions(request.getChange(), topics);
             case DESCRIBE, OPERATION_NOT_SET -> Stream.empty();
         };
-        return actions.map(each -> NodeStatusApi.NAME + " requests of mirror "
-                + Printable.of(request.getName(), MAX_NAME_CHARS)
-                + ": " + each);
+        return actions.map(each -> AuditDraft.change(AuditResource.mirror(request.getName()),
+                "requests of mirror " + Printable.of(request.getName(), MAX_NAME_CHARS) + ": " + each))
+                .map(each -> request.hasChange() ? each.inMetadata() : each);
     }
 
     private static Stream<String> actions(MirrorChange change, TopicsImage topics) {

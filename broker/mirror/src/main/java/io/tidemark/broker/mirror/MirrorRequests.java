@@ -8,6 +8,7 @@ import io.tidemark.broker.mirror.port.MirrorController;
 import io.tidemark.broker.mirror.sync.MirrorSynchronizer;
 import io.tidemark.broker.mirror.verify.CopyVerifier;
 import io.tidemark.broker.mirror.verify.CopyVerifier.Demand;
+import io.tidemark.common.audit.AuditActor;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.UuidValues;
@@ -62,7 +63,7 @@ final class MirrorRequests {
     }
 
     /** @param done called once, on any thread */
-    void handle(MirrorRequest request, Consumer<MirrorResponse> done) {
+    void handle(MirrorRequest request, AuditActor actor, Consumer<MirrorResponse> done) {
         AtomicInteger inProgress = request.hasDescribe() ? descriptionsInProgress : othersInProgress;
         Consumer<MirrorResponse> counted = response -> {
             inProgress.decrementAndGet();
@@ -77,7 +78,7 @@ final class MirrorRequests {
         try {
             pool.execute(() -> refuse(images.get(), request).ifPresentOrElse(
                     refusal -> counted.accept(refused(refusal.error(), refusal.why())),
-                    () -> serve(request, counted)));
+                    () -> serve(request, actor, counted)));
         } catch (RejectedExecutionException full) {
             counted.accept(BUSY);
         }
@@ -119,7 +120,7 @@ final class MirrorRequests {
                 .findFirst();
     }
 
-    private void serve(MirrorRequest request, Consumer<MirrorResponse> done) {
+    private void serve(MirrorRequest request, AuditActor actor, Consumer<MirrorResponse> done) {
         String name = request.getName();
         switch (request.getOperationCase()) {
             case DESCRIBE ->
@@ -129,7 +130,7 @@ final class MirrorRequests {
             case SYNCHRONIZE -> synchronize(name, request.getSynchronize().getTopics(), done);
             case LIST_SOURCE_OFFSETS ->
                 synchronizer.listSourceOffsets(name, request.getListSourceOffsets().getTopics(), done);
-            case CHANGE -> controller.submit(name, request.getChange(), done);
+            case CHANGE -> controller.submitFor(actor, name, request.getChange(), done);
             case OPERATION_NOT_SET -> done.accept(
                     refused(Errors.INVALID_REQUEST,
                             "The broker does not support this request: upgrade all nodes."));

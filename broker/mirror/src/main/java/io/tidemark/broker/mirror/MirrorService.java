@@ -19,6 +19,8 @@ import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.status.NodeStatusRequest;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
 
 /** The mirrors of a broker. Their parts are created with the first mirror, or the first request about one. */
@@ -83,8 +85,11 @@ public final class MirrorService implements BrokerService {
                         MirrorAccess.toDescribe(broker.images()), OperationAudit.none(), this::handle),
                 new NodeOperation<>(request -> request.hasMirror() && !request.getMirror().hasDescribe(),
                         NodeStatusRequest::getMirror, MirrorAccess.toOperate(),
-                        OperationAudit.each(
-                                request -> MirrorAccess.auditLines(request, broker.images().get().topics())),
+                        OperationAudit.<MirrorRequest>each("ChangeMirror",
+                                request -> MirrorAccess.auditEvents(request, broker.images().get().topics()))
+                                .withErrors(MirrorPart.class, part -> Stream.of(new ApiError(
+                                        (short) part.getMirror().getErrorCode(),
+                                        part.getMirror().getErrorMessage()))),
                         this::handle));
     }
 
@@ -95,7 +100,7 @@ public final class MirrorService implements BrokerService {
                 && broker.images().get().mirrors().all().isEmpty())
             respond.accept(MirrorResponse.getDefaultInstance());
         else
-            broker.metadataShard().dispatch(() -> parts().requests().handle(wanted, respond),
+            broker.metadataShard().dispatch(() -> parts().requests().handle(wanted, call.actor(), respond),
                     () -> respond.accept(MirrorRequests.BUSY));
     }
 

@@ -12,6 +12,7 @@ import io.tidemark.broker.net.affinity.ConnectionShard;
 import io.tidemark.broker.net.affinity.ShardAffinity;
 import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.frame.NoMemoryForFrame;
+import io.tidemark.broker.net.security.ClientAudit;
 import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.sasl.LoginOrigin;
@@ -88,7 +89,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         unsent = new UnsentResponses(this, channel, context);
         mute = new ConnectionMute(shard, context.clock(), this::onUnmuted);
         timeouts = new ConnectionTimeouts(this, context, receiver, memory);
-        activity = new ConnectionActivity(identity, context.clock());
+        activity = new ConnectionActivity(identity, context.clock(), context.security().audit()::onRecords);
         responses = new ResponseOrder(this, context, unsent, timeouts);
         requests = new RequestDispatch(this, context, memory, responses);
     }
@@ -156,6 +157,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     public ClientIdentity identity() {
         return identity;
+    }
+
+    /** Sets the principal of all further requests, which a login or a certificate has proven. */
+    void onAuthenticated(KafkaPrincipal client) {
+        if (!identity.isDelegated())
+            context.security().audit().onLogin(client, remoteAddress(), ClientAudit.KAFKA_LOGIN);
+        identity.authenticated(client);
     }
 
     LoginOrigin origin() {

@@ -44,7 +44,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
         }
         try {
             security.principal(tls.engine().getSession(), connection.remoteAddress())
-                    .ifPresent(connection.identity()::authenticated);
+                    .ifPresent(connection::onAuthenticated);
             connection.onEncrypted();
             context.pipeline().remove(this);
         } catch (IOException | RuntimeException e) {

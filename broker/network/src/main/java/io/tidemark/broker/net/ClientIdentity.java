@@ -58,6 +58,12 @@ public final class ClientIdentity implements ConnectionActivity.ClientFacts {
         return isBroker;
     }
 
+    /** Whether a broker uses the connection for itself. A super user could pose as one only on the brokers' listener. */
+    @Override
+    public boolean isBrokerOn(String interBrokerListener) {
+        return isBroker && !isDelegated() && listenerName.equals(interBrokerListener);
+    }
+
     /** Whether a broker's console uses the connection. Then principal and address are those of its user. */
     @Override
     public boolean isDelegated() {

@@ -7,7 +7,7 @@ import io.tidemark.broker.authentication.ConnectionAuthentication;
 import io.tidemark.broker.authentication.ListenerAuthentication;
 import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.frame.FrameReceiver;
-import io.tidemark.broker.net.security.RefusalLog;
+import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.sasl.LoginAccount;
 import io.tidemark.common.sasl.LoginProgress;
@@ -36,9 +36,9 @@ final class ConnectionLogin {
             ApiKeys.SASL_AUTHENTICATE);
 
     /** What the logins of all connections of a listener share. */
-    record Shared(ListenerAuthentication listener, RequestDecoder decoder, RefusalLog refusals) {
-        Shared(ListenerAuthentication listener, RefusalLog refusals) {
-            this(listener, new RequestDecoder(limits(listener), (key, _) -> KEYS.contains(key)), refusals);
+    record Shared(ListenerAuthentication listener, RequestDecoder decoder, ConnectionSecurity node) {
+        Shared(ListenerAuthentication listener, ConnectionSecurity node) {
+            this(listener, new RequestDecoder(limits(listener), (key, _) -> KEYS.contains(key)), node);
         }
 
         private static WireLimits limits(ListenerAuthentication listener) {
@@ -158,7 +158,7 @@ final class ConnectionLogin {
             case AuthenticationStep.Evaluate evaluate -> evaluate(evaluate, responder);
             case AuthenticationStep.Respond(ApiMessage response) -> {
                 authentication.principal().ifPresent(principal -> {
-                    connection.identity().authenticated(principal);
+                    connection.onAuthenticated(principal);
                     account = authentication.account().orElseThrow();
                     receiver.limit(WireLimits.REQUESTS.withMaxFrameBytes(context.limits().maxFrameBytes()));
                     timeout.cancel();
@@ -178,7 +178,7 @@ final class ConnectionLogin {
     /** Logs the refusal at once: the client may close the connection first, during the delay or after the response. */
     private void refuseLater(Optional<ApiMessage> response, Objection objection,
             Responder<ApiMessage> responder) {
-        shared.refusals().add(objection.kind(), connection.remoteAddress(), objection.sentence());
+        shared.node().onRefused(objection, connection.remoteAddress());
         // Not cancelled when the connection closes, since every request must be completed.
         connection.shard().schedule(shared.listener().failureDelayMs(), () -> {
             response.ifPresentOrElse(responder::respond, responder::respondNothing);
@@ -251,7 +251,7 @@ final class ConnectionLogin {
     private void refuse(Objection objection) {
         InetAddress client = connection.remoteAddress();
         if (connection.close(CloseReason.NOT_AUTHENTICATED, objection.sentence()))
-            shared.refusals().add(objection.kind(), client, objection.sentence());
+            shared.node().onRefused(objection, client);
     }
 
     /** Called when the connection has closed. */

@@ -4,6 +4,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.tidemark.broker.authentication.ListenerAuthentication;
 import io.tidemark.broker.net.NetCounters.CloseReason;
+import io.tidemark.broker.net.security.ClientAudit;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.TlsFailure;
 import io.tidemark.common.config.Listener;
@@ -46,7 +47,7 @@ final class ListenerSecurity {
         tls = node.tls().of(listener.name());
         ListenerAuthentication authentication = node.authentication().of(listener.name());
         logins = authentication == null ? null
-                : new ConnectionLogin.Shared(authentication, node.refusals());
+                : new ConnectionLogin.Shared(authentication, node);
         principals = new DefaultKafkaPrincipalBuilder(null, SslPrincipalMapper.fromRules(mappingRules));
         plugin = node.authentication().principalPlugin(listener.name());
     }
@@ -65,6 +66,10 @@ final class ListenerSecurity {
             throw new IOException("Failed to open listener %s: %s; correct ssl.principal.mapping.rules."
                     .formatted(listener, e.getMessage()), e);
         }
+    }
+
+    ClientAudit audit() {
+        return node.audit();
     }
 
     /** Returns whether connections are encrypted. */
@@ -116,14 +121,15 @@ final class ListenerSecurity {
 
     /** Closes the connection of a client that has no principal. */
     void refuse(ClientConnection client, Objection objection) {
-        node.refusals().add(objection.kind(), client.remoteAddress(), objection.sentence());
+        node.onRefused(objection, client.remoteAddress());
         client.close(CloseReason.NOT_AUTHENTICATED, objection.sentence());
     }
 
     /** Logs that a client is refused, unless it has closed the connection itself. */
     void refuse(ClientConnection client, TlsFailure failure) {
         if (!failure.equals(TlsFailure.CLOSED))
-            node.refusals().add(failure.cause(), client.remoteAddress(),
-                    "on the listener %s, %s".formatted(listener.name(), failure.sentence()));
+            node.onRefused(new Objection(failure.cause(),
+                    "on the listener %s, %s".formatted(listener.name(), failure.sentence())),
+                    client.remoteAddress());
     }
 }

@@ -48,7 +48,7 @@ final class RequestDispatch {
         context.security().plugin().ifPresent(plugin -> {
             isIdentifying = true;
             LoginThreads.deliver(plugin.identify(connection.origin()), connection.shard(), principal -> {
-                connection.identity().authenticated(principal);
+                connection.onAuthenticated(principal);
                 isIdentifying = false;
                 connection.regulate();
             }, objection -> context.security().refuse(connection, objection));

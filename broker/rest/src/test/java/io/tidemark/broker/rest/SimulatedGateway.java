@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.http.HttpApplication;
 import io.tidemark.broker.http.HttpCall;
 import io.tidemark.broker.http.HttpCaller;
@@ -91,7 +92,7 @@ final class SimulatedGateway {
         public void auditRefusal(String request, AccessRight missing) {}
 
         @Override
-        public void auditChange(String request, String change) {}
+        public void audit(String request, AuditDraft event) {}
 
         @Override
         public CompletableFuture<HttpReply> handle(HttpCall call) {

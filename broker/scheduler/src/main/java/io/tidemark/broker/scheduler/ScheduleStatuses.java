@@ -2,6 +2,7 @@ package io.tidemark.broker.scheduler;
 
 import com.google.protobuf.ByteString;
 import io.tidemark.broker.access.Authorization;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.operation.NodeOperation;
@@ -14,6 +15,8 @@ import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.scheduler.HeldTargets.HeldTarget;
 import io.tidemark.broker.scheduler.ScheduleLookup.FoundRecord;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.audit.AuditEntry.Kind;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.HeldTargetStatus;
@@ -67,8 +70,9 @@ final class ScheduleStatuses {
                 .showing(SchedulesPart.class, ScheduleStatuses::withoutHiddenTargets);
         return List.of(NodeOperation.ofCluster(this::describe),
                 new NodeOperation<>(NodeStatusRequest::hasSchedules, NodeStatusRequest::getSchedules, rule,
-                        OperationAudit.oncePer(AUDIT_PERIOD,
-                                request -> "Lists the schedules of topic " + request.getTopic()),
+                        OperationAudit.oncePer(AUDIT_PERIOD, "ListSchedules",
+                                request -> AuditDraft.of(Kind.READ, AuditResource.topic(request.getTopic()),
+                                        "reads topic " + request.getTopic())),
                         this::list));
     }
 

@@ -2,6 +2,7 @@ package io.tidemark.broker.scheduler;
 
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.TopicSettings;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -12,7 +13,6 @@ import io.tidemark.replication.record.RecordBatch;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +77,7 @@ final class TargetTopics {
      */
     @Nullable
     String prohibition(String name) {
-        if (Topic.isInternal(name) || name.equals(RegistryTopic.NAME))
+        if (InternalTopics.isInternal(name) || name.equals(RegistryTopic.NAME))
             return "The internal topic " + name + " cannot be the target of a schedule.";
         TargetTopic target = find(name);
         if (target == null)

@@ -1,5 +1,6 @@
 package io.tidemark.broker.search;
 
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
@@ -12,6 +13,8 @@ import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.audit.AuditEntry.Kind;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.status.NodeStatusRequest;
@@ -86,7 +89,8 @@ public final class SearchService implements BrokerService {
                 .showingAll();
         return List.of(
                 new NodeOperation<>(NodeStatusRequest::hasScan, NodeStatusRequest::getScan, rule,
-                        OperationAudit.oncePer(AUDIT_PERIOD, scan -> "Search reads topic " + scan.getTopic()),
+                        OperationAudit.oncePer(AUDIT_PERIOD, "Search", scan -> AuditDraft.of(Kind.READ,
+                                AuditResource.topic(scan.getTopic()), "reads topic " + scan.getTopic())),
                         this::scan));
     }
 

@@ -1,11 +1,12 @@
 package io.tidemark.broker.deleted;
 
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.metadata.record.UuidValues;
 import io.tidemark.common.status.DeletedTopicsRequest;
-import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.text.Printable;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,13 +47,14 @@ final class DeletedTopicAccess {
         return new AccessRight(operation, ResourceType.TOPIC, name);
     }
 
-    static Stream<String> auditLines(DeletedTopicsRequest request) {
+    static Stream<AuditDraft> auditEvents(DeletedTopicsRequest request) {
         if (request.getValidateOnly() || !(request.hasUndeleteAs() || request.hasPurgeBecause()))
             return Stream.empty();
         String topic = Printable.of(request.getTopic(), MAX_NAME_CHARS) + " with id "
                 + UuidValues.toUuid(request.getTopicId());
-        return Stream.of(NodeStatusApi.NAME + (request.hasPurgeBecause() ? " purges topic " + topic
-                : " undeletes topic " + topic + " as "
-                        + Printable.of(request.getUndeleteAs(), MAX_NAME_CHARS)));
+        return Stream.of(AuditDraft.change(AuditResource.topic(request.getTopic()),
+                request.hasPurgeBecause() ? "purges topic " + topic
+                : "undeletes topic " + topic + " as "
+                        + Printable.of(request.getUndeleteAs(), MAX_NAME_CHARS)).inMetadata());
     }
 }

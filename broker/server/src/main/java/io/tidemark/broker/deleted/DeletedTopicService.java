@@ -6,6 +6,7 @@ import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationCall;
 import io.tidemark.broker.service.BrokerContext;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.audit.AuditActor;
 import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -90,20 +91,22 @@ public final class DeletedTopicService implements BrokerService {
         return List.of(
                 new NodeOperation<>(NodeStatusRequest::hasDeletedTopics, NodeStatusRequest::getDeletedTopics,
                         DeletedTopicAccess.rule(broker.authorization().plugin().isPresent()),
-                        OperationAudit.each(DeletedTopicAccess::auditLines), this::handle));
+                        OperationAudit.each("ChangeDeletedTopic", DeletedTopicAccess::auditEvents).failingBy(
+                                DeletedTopicsPart.class, part -> part.getDeletedTopics().getError()),
+                        this::handle));
     }
 
     private void handle(OperationCall<DeletedTopicsRequest> call) {
         Consumer<DeletedTopicsResponse> respond = result -> call
                 .complete(DeletedTopicsPart.newBuilder().setDeletedTopics(result));
         try {
-            broker.io().execute(() -> handle(call.arguments(), broker.images().get(), respond));
+            broker.io().execute(() -> handle(call.arguments(), call.actor(), broker.images().get(), respond));
         } catch (RejectedExecutionException busy) {
             respond.accept(refused("The broker is overloaded: try again."));
         }
     }
 
-    private void handle(DeletedTopicsRequest request, ClusterImage image,
+    private void handle(DeletedTopicsRequest request, AuditActor actor, ClusterImage image,
             Consumer<DeletedTopicsResponse> respond) {
         if (request.hasList() && request.getOutlookOfCount() > 0)
             respond.accept(withRetention(image).setOutlook(new PurgeForecast(broker, store, disk)
@@ -120,7 +123,7 @@ public final class DeletedTopicService implements BrokerService {
                     refused("A topic name may have " + DeletedTopicAccess.MAX_NAME_CHARS + " characters."));
         else if (request.hasPurgeBecause())
             broker.forwarding().changeDeletedTopic(
-                    known(request).setPurgeBecause("a client has requested it").build(), respond);
+                    known(request).setPurgeBecause("a client has requested it").build(), actor, respond);
         else if (!request.hasUndeleteAs())
             respond.accept(refused("This broker does not support the operation."));
         else if (TopicReaders.areAddedByRenaming(request.getTopic(), request.getUndeleteAs(), image,
@@ -130,7 +133,7 @@ public final class DeletedTopicService implements BrokerService {
                             + " choose another name, or first give both names the same ACLs for Read."));
         else
             broker.forwarding().changeDeletedTopic(
-                    known(request).setUndeleteAs(request.getUndeleteAs()).build(), respond);
+                    known(request).setUndeleteAs(request.getUndeleteAs()).build(), actor, respond);
     }
 
     /** A field that this broker does not know has not been authorized, and must not reach a newer controller. */

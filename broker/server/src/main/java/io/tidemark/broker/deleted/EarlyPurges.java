@@ -1,6 +1,7 @@
 package io.tidemark.broker.deleted;
 
 import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.audit.AuditActor;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.metadata.image.DeletionsImage;
@@ -167,7 +168,7 @@ final class EarlyPurges {
         }
         KeptTopic topic = topics.next();
         broker.forwarding().changeDeletedTopic(DeletedTopicsRequest.newBuilder().setTopic(topic.name())
-                .setTopicId(UuidValues.of(topic.id())).setPurgeBecause(reason).build(), response -> {
+                .setTopicId(UuidValues.of(topic.id())).setPurgeBecause(reason).build(), AuditActor.CLUSTER, response -> {
                     if (response.getError().isEmpty()) {
                         purges.increment();
                         purge(topics, reason, left);

@@ -1,6 +1,7 @@
 package io.tidemark.broker.node;
 
 import io.tidemark.broker.api.ApiRouter;
+import io.tidemark.broker.audit.AuditRecorder;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.console.ConsoleService;
 import io.tidemark.broker.http.HttpEndpoint;
@@ -13,6 +14,7 @@ import io.tidemark.broker.net.ClientListener;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.link.LinkSecurity;
+import io.tidemark.broker.net.security.ClientAudit;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.broker.placement.ShardPlacement;
@@ -101,6 +103,7 @@ final class BrokerNode {
     private final BoundedPool lookups;
     private final @Nullable HttpEndpoint httpEndpoint;
     private final BrokerTls tls;
+    private final Optional<AuditRecorder> audit;
     private final ConnectionSecurity security;
     private final PeerLogins logins;
     private final ClientNetwork network;
@@ -139,9 +142,10 @@ final class BrokerNode {
         ControllerContact contact = new ControllerContact(environment.clock(), environment.allowance());
         registration = new BrokerRegistrationState(this::onEpoch, contact);
         images = new MetadataCache(config, contact);
+        audit = AuditRecorder.of(config, environment.clock(), environment.randomness());
         security = new ConnectionSecurity(tls.listeners(),
                 NodeAuthentication.load(config, () -> images.get().access(), environment.clock()), handshakes,
-                new RefusalLog(shard(), environment.clock()));
+                new RefusalLog(shard(), environment.clock()), audit());
         network = new ClientNetwork(config, new ConnectionHosts(shards, standby.shard(0), loginLoops),
                 environment.clock(), security,
                 budgets.of(StateKind.CONNECTIONS));
@@ -149,6 +153,11 @@ final class BrokerNode {
         logins = PeerLogins.of(config, NodeConfig.Role.BROKER);
         connections = new RpcControllerCalls(shard(), transport(), voters,
                 RpcControllerCalls.CONNECT_TIMEOUT_MS);
+    }
+
+    /** Returns what takes this node's events for the audit trail. */
+    ClientAudit audit() {
+        return audit.isPresent() ? audit.get() : ClientAudit.NONE;
     }
 
     private ControllerCalls newCalls() {
@@ -210,7 +219,7 @@ final class BrokerNode {
                         LinkSecurity.of(config.listeners(), security, environment.peers()),
                         budgets, plugins, controllerStart),
                 new MirrorForwarding(shard(), started::forward, images), network, () -> isStopping,
-                slowDisks());
+                slowDisks(), audit);
         services = created;
         created.begin();
         shard().execute(() -> start(started, opened, io, created.replicas()));

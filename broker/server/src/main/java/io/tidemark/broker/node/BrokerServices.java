@@ -8,6 +8,8 @@ import io.tidemark.broker.api.TopicCreator;
 import io.tidemark.broker.api.cluster.ClusterService;
 import io.tidemark.broker.api.records.RecordService;
 import io.tidemark.broker.api.telemetry.TelemetryService;
+import io.tidemark.broker.audit.AuditRecorder;
+import io.tidemark.broker.audit.AuditService;
 import io.tidemark.broker.backup.BackupService;
 import io.tidemark.broker.backup.point.CutSources;
 import io.tidemark.broker.catalog.BackupOrigin;
@@ -46,6 +48,7 @@ import io.tidemark.broker.status.TrafficHistory;
 import io.tidemark.broker.status.UnprotectedTopics;
 import io.tidemark.broker.transaction.api.TransactionService;
 import io.tidemark.broker.transactional.TransactionEnd;
+import io.tidemark.common.audit.AuditSink;
 import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.metadata.image.ClusterDelta;
@@ -58,6 +61,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -85,11 +89,11 @@ final class BrokerServices {
      * @param isStopping whether the node is being stopped
      */
     BrokerServices(NodeContext context, MirrorController mirrors, ClientNetwork network,
-            BooleanSupplier isStopping, BrokerService slowDisks) {
+            BooleanSupplier isStopping, BrokerService slowDisks, Optional<AuditRecorder> audit) {
         this.context = context;
         replicas = new ReplicaService(context);
         authorization = Authorization.of(context.config(), context.plugins().authorizer(), context.images(),
-                context.environment().clock());
+                context.environment().clock(), audit.isPresent() ? audit.get() : AuditSink.NONE);
         FaultHandler faults = context.environment().faults();
         BrokerContext broker = brokerContext();
         ShareService share = new ShareService(broker);
@@ -109,7 +113,7 @@ final class BrokerServices {
         // Deltas are applied in this order, and services are closed in the reverse one. The replicas must be first:
         // they publish the new image, which the others read; and until the others are closed, these may still use logs.
         Collections.addAll(services, replicas, new CoordinatorService(broker), share, groups, transactions,
-                scheduler,
+                new AuditService(broker, audit, transactions::nextProducerId), scheduler,
                 new MirrorService(broker, groups.coordinators(), mirrors, faults), registry,
                 new BackupService(broker,
                         new CutSources(groups.coordinators(), share.states(), transactions.commitPauses(),

@@ -15,6 +15,7 @@ import io.tidemark.broker.api.cluster.ClusterService;
 import io.tidemark.broker.api.cluster.LogLevels;
 import io.tidemark.broker.authentication.NodeAuthentication;
 import io.tidemark.broker.net.ToolNetwork;
+import io.tidemark.broker.net.security.ClientAudit;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
 import io.tidemark.broker.replica.MetadataCache;
@@ -68,7 +69,7 @@ final class ControllerTools implements ToolServer, RequestFilter {
 
     /** @throws IOException if a setting cannot be used, with a sentence for the operator */
     ControllerTools(NodeConfig config, NodeEnvironment environment, ToolGateway controller,
-            Optional<AuthorizerPlugin> authorizer)
+            Optional<AuthorizerPlugin> authorizer, ClientAudit audit)
             throws IOException {
         this.controller = controller;
         hasAuthorizer = !config.get(SecurityKeys.AUTHORIZER_CLASS_NAME).isEmpty();
@@ -77,12 +78,12 @@ final class ControllerTools implements ToolServer, RequestFilter {
         images = new MetadataCache(config, null);
         authentication = NodeAuthentication.ofTools(config, listener, () -> controller.image().access(),
                 clock);
-        authorization = Authorization.of(config, authorizer, images, clock);
+        authorization = Authorization.of(config, authorizer, images, clock, audit);
         shards = ShardGroup.start("controller-tools", 1, environment.faults());
         ListenerTls tls = controller.tls();
         ConnectionSecurity security = new ConnectionSecurity(
                 tls == null ? NodeTls.NONE : NodeTls.NONE.with(listener.name(), tls),
-                authentication, shard(), new RefusalLog(shard(), clock));
+                authentication, shard(), new RefusalLog(shard(), clock), audit);
         ApiRouter router = router(config, environment.logLevels());
         connections = new ToolNetwork(config, listener, shards, clock, security).acceptor(router, router,
                 router::unservedApiVersions);

@@ -6,6 +6,8 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.common.access.AccessSettings;
+import io.tidemark.common.audit.AuditActor;
+import io.tidemark.common.metadata.record.AuditEventsWritten;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
@@ -34,6 +36,7 @@ record ForwardingToController(Shard shard, CallSender client) implements Forward
 
     private static final BodyCodec CODEC = new BodyCodec(WireLimits.RESPONSES);
     private static final int DELETED_TOPIC_TIMEOUT_MS = 10_000;
+    private static final int AUDIT_TIMEOUT_MS = 10_000;
 
     @Override
     public void forward(ApiKeys key, short version, ApiMessage body, String principal, long timeoutMs,
@@ -48,6 +51,7 @@ record ForwardingToController(Shard shard, CallSender client) implements Forward
         forward(key, version,
                 request(key, version, body, AccessSettings.plain(client.principal()).toString())
                         .setClientId(clientId)
+                        .setClientAddress(client.connection().remoteAddress().getHostAddress())
                         .build(),
                 timeoutMs, done);
     }
@@ -82,14 +86,22 @@ record ForwardingToController(Shard shard, CallSender client) implements Forward
 
     /** With a client id the request is repeated safely, and the response briefly waits until all brokers have the change. */
     @Override
-    public void changeDeletedTopic(DeletedTopicsRequest change, Consumer<DeletedTopicsResponse> done) {
+    public void changeDeletedTopic(DeletedTopicsRequest change, AuditActor actor,
+            Consumer<DeletedTopicsResponse> done) {
         ForwardRequest request = ForwardRequest.newBuilder().setApiKey(NodeStatusApi.KEY)
-                .setOfDeletedTopics(true)
+                .setOfDeletedTopics(true).setPrincipal(actor.user()).setClientAddress(actor.address())
                 .setClientId("deleted-topics").setBody(change.toByteString()).build();
         shard.dispatch(
                 () -> client.forward(request, DELETED_TOPIC_TIMEOUT_MS,
                         outcome -> done.accept(ofDeletedTopic(outcome))),
                 () -> done.accept(ofDeletedTopic(new Outcome.NotDone<>("The node is stopping."))));
+    }
+
+    @Override
+    public void confirmAuditEvents(AuditEventsWritten written, Runnable done) {
+        ForwardRequest request = ForwardRequest.newBuilder().setApiKey(NodeStatusApi.KEY).setOfAuditTrail(true)
+                .setBody(written.toByteString()).build();
+        shard.dispatch(() -> client.forward(request, AUDIT_TIMEOUT_MS, _ -> done.run()), done);
     }
 
     private static DeletedTopicsResponse ofDeletedTopic(Outcome<ByteString> outcome) {

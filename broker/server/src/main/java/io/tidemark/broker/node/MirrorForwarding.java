@@ -5,6 +5,7 @@ import static io.tidemark.controller.decision.mirror.ChangeMirror.refused;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.tidemark.broker.mirror.port.MirrorController;
+import io.tidemark.common.audit.AuditActor;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorRequest;
@@ -37,6 +38,11 @@ record MirrorForwarding(Shard shard, ForwardingToController.CallSender client, S
 
     @Override
     public void submit(String mirror, MirrorChange change, Consumer<MirrorResponse> done) {
+        submitFor(AuditActor.CLUSTER, mirror, change, done);
+    }
+
+    @Override
+    public void submitFor(AuditActor actor, String mirror, MirrorChange change, Consumer<MirrorResponse> done) {
         MirrorRequest body = MirrorRequest.newBuilder().setName(mirror).setChange(change).build();
         if (body.getSerializedSize() > MAX_BYTES) {
             done.accept(refused(Errors.MESSAGE_TOO_LARGE, "One change of a mirror may have " + MAX_BYTES
@@ -44,7 +50,7 @@ record MirrorForwarding(Shard shard, ForwardingToController.CallSender client, S
             return;
         }
         ForwardRequest request = ForwardRequest.newBuilder().setApiKey(NodeStatusApi.KEY)
-                .setClientId(CLIENT_ID)
+                .setClientId(CLIENT_ID).setPrincipal(actor.user()).setClientAddress(actor.address())
                 .setBody(body.toByteString()).build();
         shard.dispatch(
                 () -> client.forward(request, TIMEOUT_MS,

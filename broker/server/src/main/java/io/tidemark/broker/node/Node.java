@@ -3,6 +3,7 @@ package io.tidemark.broker.node;
 import io.tidemark.broker.http.KnownHosts;
 import io.tidemark.broker.http.MonitoringServer;
 import io.tidemark.broker.metrics.ProcessMetrics;
+import io.tidemark.broker.net.security.ClientAudit;
 import io.tidemark.broker.recovery.RecoveryFiles;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.ConfigSource;
@@ -140,7 +141,9 @@ public final class Node {
     /** A setting that only tools would use is no reason to keep a voter out of the quorum. */
     private void serveTools(ControllerNode started) {
         try {
-            tools = new ControllerTools(config, environment, started.tools(), started.authorizer());
+            BrokerNode own = broker;
+            tools = new ControllerTools(config, environment, started.tools(), started.authorizer(),
+                    own == null ? ClientAudit.NONE : own.audit());
             started.tools().open(tools);
         } catch (IOException e) {
             LOG.warn("The controller listener refuses Kafka's tools: {}", e.getMessage());

@@ -3,11 +3,13 @@ package io.tidemark.broker.node;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ErrorResponses;
 import io.tidemark.broker.api.Forwarding;
+import io.tidemark.common.audit.AuditActor;
 import io.tidemark.common.config.ConfigException;
 import io.tidemark.common.config.CordonConfig;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.ListenerOverrides;
+import io.tidemark.common.metadata.record.AuditEventsWritten;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
 import io.tidemark.common.task.Outcome;
@@ -80,8 +82,14 @@ final class StoreCheck implements Forwarding {
     }
 
     @Override
-    public void changeDeletedTopic(DeletedTopicsRequest request, Consumer<DeletedTopicsResponse> done) {
-        controllers.changeDeletedTopic(request, done);
+    public void changeDeletedTopic(DeletedTopicsRequest request, AuditActor actor,
+            Consumer<DeletedTopicsResponse> done) {
+        controllers.changeDeletedTopic(request, actor, done);
+    }
+
+    @Override
+    public void confirmAuditEvents(AuditEventsWritten written, Runnable done) {
+        controllers.confirmAuditEvents(written, done);
     }
 
     @Override

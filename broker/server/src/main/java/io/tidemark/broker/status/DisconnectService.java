@@ -1,5 +1,6 @@
 package io.tidemark.broker.status;
 
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.net.ClientNetwork;
 import io.tidemark.broker.net.OpenConnection;
@@ -7,6 +8,7 @@ import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.service.BrokerService;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.status.DisconnectRequest;
@@ -47,13 +49,14 @@ public record DisconnectService(ClientNetwork network) implements BrokerService 
     @Override
     public List<NodeOperation<?>> operations() {
         return List.of(NodeOperation.of(NodeCall.DISCONNECT, OperationRule.onCluster(AclOperation.ALTER),
-                OperationAudit.each(DisconnectService::audit), this::disconnect));
+                OperationAudit.each("Disconnect", DisconnectService::audit), this::disconnect));
     }
 
-    private static Stream<String> audit(DisconnectRequest request) {
+    private static Stream<AuditDraft> audit(DisconnectRequest request) {
         return request.getDryRun() ? Stream.empty()
-                : Stream.of("disconnects the clients with principal '%s', address '%s' and client id '%s'"
-                        .formatted(request.getPrincipal(), request.getAddress(), request.getClientId()));
+                : Stream.of(AuditDraft.change(AuditResource.CLUSTER,
+                        "disconnects the clients with principal '%s', address '%s' and client id '%s'"
+                        .formatted(request.getPrincipal(), request.getAddress(), request.getClientId())));
     }
 
     /** Spares the caller's connection, which must carry the response. */

@@ -4,6 +4,7 @@ import io.tidemark.broker.operation.NodeOperation;
 import io.tidemark.broker.operation.OperationAudit;
 import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.operation.VisibleStatus;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.status.HiddenReplicas;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.internals.Topic;
 
 /**
  * Counts the topics that a client may not describe, so that tools can show true totals. It names none of them, and a
@@ -41,7 +41,7 @@ public final class HiddenTopicCounter {
             return none;
         HiddenTopicCounter counter = new HiddenTopicCounter();
         for (TopicImage topic : visible.topics().all()) {
-            if ((none.getWithInternal() || !Topic.isInternal(topic.name()))
+            if ((none.getWithInternal() || !InternalTopics.isInternal(topic.name()))
                     && !visible.mayDescribe(topic.name()))
                 counter.add(topic);
         }

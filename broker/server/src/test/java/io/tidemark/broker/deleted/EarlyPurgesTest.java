@@ -6,6 +6,7 @@ import io.tidemark.broker.api.Forwarding;
 import io.tidemark.broker.api.TestBroker;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.service.BrokerContext;
+import io.tidemark.common.audit.AuditActor;
 import io.tidemark.common.budget.MemoryBudgets;
 import io.tidemark.common.budget.StateKind;
 import io.tidemark.common.config.NodeConfigs;
@@ -90,7 +91,8 @@ class EarlyPurgesTest {
         }
 
         @Override
-        public void changeDeletedTopic(DeletedTopicsRequest request, Consumer<DeletedTopicsResponse> done) {
+        public void changeDeletedTopic(DeletedTopicsRequest request, AuditActor actor,
+                Consumer<DeletedTopicsResponse> done) {
             images.set(images.get().replay(Events.topicPurged(UuidValues.toUuid(request.getTopicId()), 9)));
             done.accept(DeletedTopicsResponse.getDefaultInstance());
         }

@@ -348,7 +348,7 @@ class EveryOperationAccessTest {
                 GrantedRights.onTopic(AclOperation.DESCRIBE, SECRET)).get(SchedulesPart.class)
                 .getScheduleListing().getSchedulesList()).map(ListedSchedule::getTarget)
                 .containsExactly("read", "written");
-        assertThat(audited).singleElement().asString().endsWith("Lists the schedules of topic open");
+        assertThat(audited).singleElement().asString().endsWith("ListSchedules reads topic open");
     }
 
     @Test
@@ -527,7 +527,7 @@ class EveryOperationAccessTest {
     void aScrubIsAuditedOnce() {
         ask(SCRUB, DESCRIBE, AccessRight.onCluster(AclOperation.ALTER));
         ask(SCRUB, DESCRIBE, AccessRight.onCluster(AclOperation.ALTER));
-        assertThat(audited).singleElement().asString().endsWith("NodeStatus scrubs all topics");
+        assertThat(audited).singleElement().asString().endsWith("Scrub scrubs all topics");
     }
 
     @Test

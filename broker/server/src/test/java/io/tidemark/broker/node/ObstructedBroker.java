@@ -117,7 +117,7 @@ final class ObstructedBroker implements AutoCloseable {
                         LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), budgets,
                         new BrokerPlugins(Optional.empty(), Optional.empty()),
                         Optional::empty),
-                (_, _, _) -> {}, network, () -> false, new BrokerService() {});
+                (_, _, _) -> {}, network, () -> false, new BrokerService() {}, Optional.empty());
         router = services.router();
         network.accept(router, router, router::unservedApiVersions);
         // A file in the place of a log makes the directory fail. Any of them may be created first.

@@ -58,7 +58,7 @@ final class UnstartedServices {
                 (_, _, _) -> {},
                 new ClientNetwork(config, new ConnectionHosts(shards), environment.clock(), security,
                         MemoryBudgets.unlimited().of(StateKind.CONNECTIONS)),
-                () -> false, new BrokerService() {});
+                () -> false, new BrokerService() {}, Optional.empty());
     }
 
     static NodeConfig config(Path root) throws Exception {

@@ -67,6 +67,12 @@ final class Permissions {
         return 1L << operation.code();
     }
 
+    /** Returns the operations without those that are allowed and do more than describe. */
+    static long onlyDescribing(long operations) {
+        return operations
+                & (ALL_OPERATIONS << DENIED_SHIFT | bit(AclOperation.DESCRIBE) | bit(AclOperation.DESCRIBE_CONFIGS));
+    }
+
     static boolean isAllowed(long operations, AclOperation operation) {
         return (operations & bit(operation)) != 0;
     }

@@ -1,5 +1,6 @@
 package io.tidemark.common.access;
 
+import io.tidemark.common.audit.AuditTopic;
 import io.tidemark.common.metadata.record.AclAdded;
 import io.tidemark.common.metadata.record.UuidValues;
 import java.net.InetAddress;
@@ -46,7 +47,9 @@ final class PrincipalAcls {
     /** Returns the operations on the resource that these ACLs allow and deny from this host. */
     long find(ResourceType type, String name, InetAddress host) {
         ResourceAcls acls = byType.get(type);
-        return acls == null ? Permissions.NONE : acls.find(name, host);
+        if (acls == null)
+            return Permissions.NONE;
+        return AuditTopic.is(type, name) ? acls.findByName(name, host) : acls.find(name, host);
     }
 
     /** Returns whether there is any ACL for the resource. */

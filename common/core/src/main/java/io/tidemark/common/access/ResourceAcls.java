@@ -76,6 +76,12 @@ final class ResourceAcls {
         return operations;
     }
 
+    /** The same for a resource that wildcards and prefixes can close and describe, but not open. */
+    long findByName(String name, InetAddress host) {
+        Permissions exact = literal.get(name);
+        return Permissions.onlyDescribing(find(name, host)) | (exact == null ? Permissions.NONE : exact.from(host));
+    }
+
     /** Returns whether any pattern matches the name. */
     boolean matches(String name) {
         if (all != null || literal.containsKey(name))

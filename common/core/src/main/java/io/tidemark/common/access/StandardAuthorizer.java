@@ -1,6 +1,7 @@
 package io.tidemark.common.access;
 
 import io.tidemark.common.access.PrincipalAcls.AclChanges;
+import io.tidemark.common.audit.AuditTopic;
 import io.tidemark.common.metadata.image.AccessImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -29,6 +30,8 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
  * <li>Otherwise the principal may not, unless there is no ACL for the resource at all and
  * {@code allow.everyone.if.no.acl.found} is set.
  * </ol>
+ *
+ * <p>Only an ACL with its exact name opens the {@link AuditTopic}, since {@code *} is often granted lightly.
  *
  * <p>Some ACLs that a mirror has copied count {@linkplain ConfinedAcls only for its topics}.
  *
@@ -111,7 +114,11 @@ public final class StandardAuthorizer implements Authorizer {
         if (Permissions.isDenied(found, operation))
             return false;
         return Permissions.isAllowed(found, operation)
-                || (settings.allowsWithoutAcl() && !all.matches(type, name));
+                || isOpen(type, name);
+    }
+
+    private boolean isOpen(ResourceType type, String name) {
+        return settings.allowsWithoutAcl() && !all.matches(type, name) && !AuditTopic.is(type, name);
     }
 
     /** Finds the ACLs once for all operations. */
@@ -122,8 +129,7 @@ public final class StandardAuthorizer implements Authorizer {
         if (settings.superUsers().contains(plain))
             return operations;
         long found = find(plain, host, type, name);
-        boolean allowsOthers = settings.allowsWithoutAcl() && !all.matches(type, name);
-        return operations & Permissions.allowed(found, allowsOthers);
+        return operations & Permissions.allowed(found, isOpen(type, name));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.tidemark.common.audit;
 
+import org.apache.kafka.common.resource.ResourceType;
+
 /**
  * The topic of the audit trail. {@code retention.bytes} applies to each partition, so the kinds of events have
  * partitions of their own: a flood of one kind cannot displace another.
@@ -22,5 +24,9 @@ public final class AuditTopic {
 
     public static boolean is(String topic) {
         return NAME.equals(topic);
+    }
+
+    public static boolean is(ResourceType type, String name) {
+        return type == ResourceType.TOPIC && is(name);
     }
 }

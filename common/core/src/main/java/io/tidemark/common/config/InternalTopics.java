@@ -1,5 +1,6 @@
 package io.tidemark.common.config;
 
+import io.tidemark.common.audit.AuditTopic;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.InternalTopicKeys;
 import io.tidemark.common.id.RegistryTopic;
@@ -19,11 +20,17 @@ public final class InternalTopics {
             Topic.TRANSACTION_STATE_TOPIC_NAME, InternalTopicKeys.TRANSACTION_STATE_LOG_REPLICATION_FACTOR,
             Topic.SHARE_GROUP_STATE_TOPIC_NAME,
             InternalTopicKeys.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR,
-            RegistryTopic.NAME, InternalTopicKeys.OFFSETS_TOPIC_REPLICATION_FACTOR);
+            RegistryTopic.NAME, InternalTopicKeys.OFFSETS_TOPIC_REPLICATION_FACTOR,
+            AuditTopic.NAME, InternalTopicKeys.OFFSETS_TOPIC_REPLICATION_FACTOR);
 
     public static final List<String> NAMES = FACTOR_KEYS.keySet().stream().sorted().toList();
 
     private InternalTopics() {}
+
+    /** Returns whether only brokers write to a topic, and clients see it marked as internal. */
+    public static boolean isInternal(String topic) {
+        return Topic.isInternal(topic) || AuditTopic.is(topic);
+    }
 
     /** Returns the key that sets the replication factor of one of the {@link #NAMES}. */
     public static ConfigKey<Integer> factorKey(String topic) {

@@ -53,7 +53,7 @@ final class PlainCallbacks implements LoginCallbacks {
         if (user.isEmpty() || isAuthenticated)
             return Optional.empty();
         return Optional.of(isUser.test(user)
-                ? new Objection("wrong password", "User:" + user + " sent a wrong password")
-                : new Objection("unknown user", "User:" + user + " is not in sasl.jaas.config"));
+                ? new Objection("wrong password", "User:" + user + " sent a wrong password", user)
+                : new Objection("unknown user", "User:" + user + " is not in sasl.jaas.config", user));
     }
 }

@@ -48,7 +48,7 @@ final class ScramCallbacks implements LoginCallbacks {
                 : access.get().credential(new ScramKey(user, mechanism));
         if (found == null) {
             objection = Optional.of(new Objection("unknown user",
-                    "User:" + user + " has no credential for " + mechanism.name().replace('_', '-')));
+                    "User:" + user + " has no credential for " + mechanism.name().replace('_', '-'), user));
             return;
         }
         hasCredential = true;
@@ -85,7 +85,7 @@ final class ScramCallbacks implements LoginCallbacks {
             return Optional.of(new Objection("wrong nonce", "the client of User:" + user
                     + " repeats its nonce wrongly, as librdkafka before 2.6.1 does: update it, or use PLAIN"));
         return hasCredential && message.contains("credentials")
-                ? Optional.of(new Objection("wrong password", "User:" + user + " sent a wrong password"))
+                ? Optional.of(new Objection("wrong password", "User:" + user + " sent a wrong password", user))
                 : objection;
     }
 }

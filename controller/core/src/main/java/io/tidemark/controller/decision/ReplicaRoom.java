@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision;
 
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.key.MemoryKeys;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -52,7 +52,7 @@ public final class ReplicaRoom {
         count(replicas, wanted);
         Optional<Refusal> ofCordon = wanted.keySet().stream().filter(cordoned::contains).findFirst()
                 .map(id -> new Refusal(Errors.INVALID_REPLICA_ASSIGNMENT, CordonedBrokers.explain(id)));
-        if (ofCordon.isPresent() || Topic.isInternal(topic))
+        if (ofCordon.isPresent() || InternalTopics.isInternal(topic))
             return ofCordon;
         return refuseByMemory(replicas);
     }

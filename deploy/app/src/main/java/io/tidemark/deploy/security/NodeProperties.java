@@ -85,6 +85,7 @@ record NodeProperties(QuorumLine quorum, String firstUsers, int nodeCount) {
                 sasl.enabled.mechanisms=SCRAM-SHA-512
                 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
                 super.users=User:%1$s;User:CN=%1$s;User:CN=%2$s
+                audit.enable=true
                 """
                 .formatted(ClusterFiles.ADMIN, ClusterFiles.NODE_NAME)
                 + (!isController || firstUsers.isEmpty() ? "" : """

@@ -12,6 +12,7 @@ import io.tidemark.broker.backup.store.PointCatalog;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SecretCipher;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.internals.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -119,7 +119,7 @@ public final class PointSchedule {
                 || context.clock().monotonicMs() < notBeforeMs)
             return false;
         return image.backup().hasNewest() ? ageMs >= intervalMs || ages.isUndated(image.backup().getNewest())
-                : image.topics().all().stream().anyMatch(each -> !Topic.isInternal(each.name())
+                : image.topics().all().stream().anyMatch(each -> !InternalTopics.isInternal(each.name())
                         && !image.mirrors().isBeingRestored(each.id()));
     }
 

@@ -7,6 +7,7 @@ import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SavedRange;
 import io.tidemark.broker.backup.store.SavedTopic;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.TopicKeys;
@@ -32,7 +33,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.internals.Topic;
 
 /**
  * The topics that a restore creates in this cluster. Making the plan changes nothing, and refuses a restore that would
@@ -121,7 +121,7 @@ record RestorePlan(RestorePoint point, List<PlannedTopic> topics, List<LogLimit>
                     + " of metadata.version: upgrade this cluster.");
         for (TopicImage each : image.topics().all()) {
             MirroredTopicChanged state = image.mirrors().topic(each.id());
-            if (!Topic.isInternal(each.name())
+            if (!InternalTopics.isInternal(each.name())
                     && (state == null || !state.getRestorePoint().equals(PointName.of(point).toString())))
                 throw conflict(each, image,
                         "A whole cluster is restored only into an empty one; restore single topics with --topic or --topics.");

@@ -4,6 +4,8 @@ import com.google.re2j.PatternSyntaxException;
 import io.tidemark.broker.backup.store.PointName;
 import io.tidemark.broker.backup.store.RestorePoint;
 import io.tidemark.broker.backup.store.SavedTopic;
+import io.tidemark.common.audit.AuditTopic;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.key.NearestName;
 import io.tidemark.common.status.RestoreArguments;
 import io.tidemark.common.text.ClientPattern;
@@ -46,9 +48,10 @@ final class TopicChoice {
         return !arguments.hasTopic() && !arguments.hasTopicPattern();
     }
 
+    /** A saved audit trail is restored only on request, and under another name: this cluster has its own. */
     boolean takes(String savedName) {
         return arguments.hasTopic() ? arguments.getTopic().equals(savedName)
-                : pattern.map(each -> each.matches(savedName)).orElse(true);
+                : !AuditTopic.is(savedName) && pattern.map(each -> each.matches(savedName)).orElse(true);
     }
 
     /** Returns the chosen topics of a point by name, and throws if the operator has named some that it lacks. */
@@ -74,11 +77,13 @@ final class TopicChoice {
     }
 
     String nameHere(String savedName) throws IOException {
+        if (AuditTopic.is(savedName) && !arguments.hasNewName())
+            throw new IOException("An audit trail can be restored only under another name: add --as.");
         if (!arguments.hasNewName())
             return savedName;
         String name = arguments.hasTopic() ? arguments.getNewName()
                 : arguments.getNewName().replace(SAVED_NAME, savedName);
-        if (!Topic.isValid(name) || Topic.isInternal(name))
+        if (!Topic.isValid(name) || InternalTopics.isInternal(name))
             throw new IOException("--as must give " + savedName
                     + " a name of up to 249 ASCII letters, digits, dots, underscores and hyphens that is not internal.");
         return name;

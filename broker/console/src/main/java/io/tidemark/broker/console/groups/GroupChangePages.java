@@ -1,5 +1,6 @@
 package io.tidemark.broker.console.groups;
 
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.console.web.Formats;
 import io.tidemark.broker.console.web.Href;
 import io.tidemark.broker.console.web.MenuItem;
@@ -17,6 +18,7 @@ import io.tidemark.common.admin.groups.GroupOffsets;
 import io.tidemark.common.admin.groups.KnownGroup;
 import io.tidemark.common.admin.groups.StoredOffsets;
 import io.tidemark.common.admin.redrive.BoundedRedrive;
+import io.tidemark.common.audit.AuditResource;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -127,8 +129,8 @@ public final class GroupChangePages {
             after.put(partition, new OffsetAndMetadata(Long.parseLong(move.group(4))));
         }
         stored.write(after);
-        visit.audit(
-                "resets group " + stored.group() + " (topic:partition:before:after) " + visit.all("move"));
+        visit.audit(AuditDraft.change(AuditResource.group(stored.group()),
+                "resets group " + stored.group() + " (topic:partition:before:after) " + visit.all("move")));
         return new SeeOther(Href.group(stored.group()), "Reset " + Formats.count(after.size(), "partition"));
     }
 
@@ -150,8 +152,8 @@ public final class GroupChangePages {
         boolean mayAppend = visit.flag("append");
         if (isSending) {
             visit.requireConfirmation(name);
-            visit.audit("asks to redrive the dead letters of group " + name
-                    + (mayAppend ? ", and to append where necessary" : ""));
+            visit.audit(AuditDraft.change(AuditResource.group(name), "asks to redrive the dead letters of group "
+                    + name + (mayAppend ? ", and to append where necessary" : "")));
         }
         BoundedRedrive redrive = BoundedRedrive.run(visit.cluster(), name,
                 visit.number("max", 1, MAX_LETTERS).orElse((long) MAX_LETTERS), isSending, mayAppend,

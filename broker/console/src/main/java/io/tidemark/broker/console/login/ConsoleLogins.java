@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.netty.handler.codec.http.cookie.Cookie;
 import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.console.web.ConsoleApplication;
 import io.tidemark.broker.console.web.Href;
 import io.tidemark.broker.console.web.MenuItem;
@@ -17,6 +18,8 @@ import io.tidemark.broker.http.HttpReply;
 import io.tidemark.broker.http.RequestHead;
 import io.tidemark.broker.http.RequestLogin;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.audit.AuditEntry.Kind;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.port.Clock;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -173,7 +176,7 @@ public final class ConsoleLogins {
     private CompletableFuture<HttpReply> open(RequestHead request, RequestLogin login, String next,
             SessionSecrets secrets) {
         return login.by(secrets.credentials()).thenApply(caller -> {
-            caller.auditChange("Console", "logs in");
+            caller.audit("Console", AuditDraft.of(Kind.LOGIN, AuditResource.CLUSTER, "logs in"));
             sessions.close(sessionCookie.read(request));
             return sessionCookie.setAndRedirect(request,
                     sessions.open(caller.principal().getName(), secrets), next);

@@ -1,5 +1,6 @@
 package io.tidemark.broker.console.records;
 
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.console.records.TopicFormats.FormatGuess;
 import io.tidemark.broker.console.web.Href;
 import io.tidemark.broker.console.web.MenuItem;
@@ -21,6 +22,8 @@ import io.tidemark.common.admin.records.TypedHeader;
 import io.tidemark.common.admin.registry.PayloadEncoder;
 import io.tidemark.common.admin.registry.VersionName;
 import io.tidemark.common.admin.text.Wording;
+import io.tidemark.common.audit.AuditEntry.Result;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.schema.SchemaLimits;
 import io.tidemark.common.text.JsonKeys;
@@ -194,10 +197,11 @@ public final class ProducePages {
             RecordMetadata written = producer.send(record).get();
             String place = "offset " + written.offset() + " of " + written.topic() + "-"
                     + written.partition();
-            visit.audit("produces " + place);
+            visit.audit(AuditDraft.change(AuditResource.topic(record.topic()), "produces " + place));
             return place;
         } catch (ExecutionException e) {
-            visit.audit("tries to produce to " + record.topic() + ", without an acknowledgement");
+            visit.audit(AuditDraft.change(AuditResource.topic(record.topic()), "produces to " + record.topic())
+                    .withOutcome(Result.UNKNOWN, "The record was not acknowledged."));
             if (e.getCause() instanceof RetriableException cause)
                 throw new CommandException(
                         "The record was not acknowledged, but may have been written: " + cause.getMessage(),

@@ -1,5 +1,6 @@
 package io.tidemark.broker.console.schedules;
 
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.console.records.FieldText;
 import io.tidemark.broker.console.records.RecordTexts;
 import io.tidemark.broker.console.records.RecordTexts.RecordText;
@@ -21,6 +22,8 @@ import io.tidemark.common.admin.schedules.ScheduleClient;
 import io.tidemark.common.admin.schedules.ScheduleContents;
 import io.tidemark.common.admin.schedules.ScheduleLine;
 import io.tidemark.common.admin.schedules.ScheduleOverview;
+import io.tidemark.common.audit.AuditEntry.Result;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.status.ScanRequest;
 import java.util.Base64;
 import java.util.HashMap;
@@ -91,15 +94,17 @@ public final class SchedulePages {
                     "Nothing was cancelled: the schedule has been replaced since this page was loaded");
         String id = Formats.name(schedule.idText());
         CancelOutcome outcome;
+        AuditDraft event = AuditDraft.change(AuditResource.topic(topic),
+                "cancels the schedule " + id + " of " + topic);
         try {
             outcome = client.cancel(id(visit));
         } catch (CommandException e) {
-            visit.audit(
-                    "tries to cancel the schedule " + id + " of " + topic + ", without an acknowledgement");
+            visit.audit(event.withOutcome(Result.UNKNOWN, "The cancellation was not acknowledged."));
             throw e;
         }
         if (outcome != CancelOutcome.NOT_PENDING)
-            visit.audit("cancels the schedule " + id + " of " + topic);
+            visit.audit(outcome == CancelOutcome.CANCELLED ? event
+                    : event.withOutcome(Result.UNKNOWN, outcome.sentence(id)));
         if (outcome != CancelOutcome.CANCELLED)
             throw new CommandException(outcome.sentence(id));
         return new SeeOther(Href.to("topic-schedules").with("name", topic), outcome.sentence(id));

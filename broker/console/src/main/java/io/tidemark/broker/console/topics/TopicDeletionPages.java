@@ -1,5 +1,6 @@
 package io.tidemark.broker.console.topics;
 
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.console.web.Formats;
 import io.tidemark.broker.console.web.Href;
 import io.tidemark.broker.console.web.MenuItem;
@@ -22,6 +23,7 @@ import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.records.Deletion;
 import io.tidemark.common.admin.records.RecordDeleter;
 import io.tidemark.common.admin.schedules.StrandedSchedules;
+import io.tidemark.common.audit.AuditResource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -164,8 +166,9 @@ public final class TopicDeletionPages {
         EmptyTopicForm done = new EmptyTopicForm(topic,
                 Deletion.of(new LogOffsets(visit.cluster()).earliest(List.copyOf(ends.keySet())), ends),
                 List.of());
-        visit.audit("empties topic " + topic.name() + " of " + done.total());
         RecordDeleter.delete(visit.cluster(), topic.name(), done.deletions());
+        visit.audit(AuditDraft.change(AuditResource.topic(topic.name()),
+                "empties topic " + topic.name() + " of " + done.total()));
         return new SeeOther(Href.topic(topic.name()), "Deleted " + done.total() + " of " + topic.name());
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.broker.console.web;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.console.link.UserClients;
 import io.tidemark.broker.http.HttpCall;
 import io.tidemark.broker.net.DelegatedUser;
@@ -134,8 +135,8 @@ public final class Visit implements AutoCloseable {
     }
 
     /** Writes to the audit log what the brokers do not write there themselves. */
-    public void audit(String change) {
-        call.caller().auditChange("Console", change);
+    public void audit(AuditDraft change) {
+        call.caller().audit("Console", change);
     }
 
     /** Returns the address of this page. */

@@ -4,6 +4,7 @@ import io.tidemark.broker.access.ClusterRight;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.api.RequestedPartitions;
@@ -11,6 +12,7 @@ import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.replication.directory.LogDirectory;
 import io.tidemark.replication.directory.LogMoves;
@@ -78,8 +80,11 @@ public final class AlterReplicaLogDirsApi
 
     @Override
     public Optional<AuditRule<AlterReplicaLogDirsRequestData>> auditRule() {
-        return Optional.of(request -> request.dirs().stream().map(each -> each.path() + " for "
-                + AuditRule.list(each.topics(), topic -> topic.name() + " " + topic.partitions())));
+        return Optional.of(request -> request.dirs().stream().flatMap(each -> each.topics().stream()
+                .map(topic -> AuditDraft
+                        .change(AuditResource.topic(topic.name()),
+                                each.path() + " for [" + topic.name() + " " + topic.partitions() + "]")
+                        .setting("directory", topic.partitions(), number -> number, _ -> each.path()))));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.tidemark.broker.access.NamedResourcesRule.Requested;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.api.TopicNameChecks;
@@ -13,6 +14,7 @@ import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.common.access.ApiOperations;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.config.key.TopicKeys;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
@@ -65,8 +67,12 @@ public final class DeleteRecordsApi
     @Override
     public Optional<AuditRule<DeleteRecordsRequestData>> auditRule() {
         return Optional.of(request -> request.topics().stream()
-                .map(topic -> topic.name() + " " + AuditRule.list(topic.partitions(),
-                        each -> each.partitionIndex() + " before offset " + each.offset())));
+                .map(topic -> AuditDraft
+                        .change(AuditResource.topic(topic.name()),
+                                topic.name() + " " + AuditRule.list(topic.partitions(),
+                                        each -> each.partitionIndex() + " before offset " + each.offset()))
+                        .setting("start.offset", topic.partitions(), DeleteRecordsPartition::partitionIndex,
+                                DeleteRecordsPartition::offset)));
     }
 
     @Override

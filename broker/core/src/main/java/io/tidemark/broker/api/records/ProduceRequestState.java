@@ -10,6 +10,7 @@ import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.produce.BatchFrame;
 import io.tidemark.broker.produce.BatchValidation;
 import io.tidemark.broker.replica.MetadataCache;
+import io.tidemark.common.audit.AuditTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -182,9 +183,15 @@ final class ProduceRequestState {
         short acks = request.body().acks();
         if (acks < ProduceRequest.ALL || acks > 1)
             return Errors.INVALID_REQUIRED_ACKS;
+        if (AuditTopic.is(target.topic()))
+            return isOfBroker() ? Errors.NONE : Errors.INVALID_TOPIC_EXCEPTION;
         if (TopicNameChecks.isInternal(target.topic()) && !ADMIN_CLIENT_ID.equals(request.clientId()))
             return Errors.INVALID_TOPIC_EXCEPTION;
         return Errors.NONE;
+    }
+
+    private boolean isOfBroker() {
+        return connection().identity().isBrokerOn(images.settings().broker().file().listeners().interBroker());
     }
 
     // ---- the response

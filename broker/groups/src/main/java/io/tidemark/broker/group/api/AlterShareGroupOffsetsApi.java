@@ -7,6 +7,7 @@ import io.tidemark.broker.access.RequiredRights;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.net.Responder;
@@ -44,10 +45,12 @@ record AlterShareGroupOffsetsApi(GroupCoordinators groups)
 
     @Override
     public Optional<AuditRule<AlterShareGroupOffsetsRequestData>> auditRule() {
-        return Optional.of(request -> GroupRights.changeIn(request.groupId(),
-                request.topics().stream()
-                        .map(topic -> topic.topicName() + " " + AuditRule.list(topic.partitions(),
-                                each -> each.partitionIndex() + " to offset " + each.startOffset()))));
+        return Optional.of(request -> request.topics().stream().map(topic -> AuditDraft
+                .ofGroup(request.groupId(), topic.topicName(),
+                        topic.topicName() + " " + AuditRule.list(topic.partitions(),
+                                each -> each.partitionIndex() + " to offset " + each.startOffset()))
+                .setting("offset", topic.partitions(), each -> each.partitionIndex(),
+                        each -> each.startOffset())));
     }
 
     @Override

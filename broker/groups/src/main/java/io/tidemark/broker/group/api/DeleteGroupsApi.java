@@ -6,11 +6,13 @@ import io.tidemark.broker.access.NamedResourcesRule.Requested;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.api.FanOut;
 import io.tidemark.broker.group.GroupCoordinators;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.common.access.ApiOperations;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.id.RedriveGroup;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +45,8 @@ public record DeleteGroupsApi(GroupCoordinators groups)
 
     @Override
     public Optional<AuditRule<DeleteGroupsRequestData>> auditRule() {
-        return Optional.of(request -> request.groupsNames().stream());
+        return Optional.of(request -> request.groupsNames().stream()
+                .map(each -> AuditDraft.change(AuditResource.group(each), each)));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.tidemark.broker.group.api;
 
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.ApiOperations;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -34,8 +34,8 @@ final class GroupRights {
         return needed;
     }
 
-    /** Describes a change for the audit log in one text, so that a small request cannot repeat a long group id there. */
-    static Stream<String> changeIn(String group, Stream<String> topics) {
-        return Stream.of("group " + group + ", " + topics.collect(Collectors.joining(", ")));
+    /** Describes the deletion of a group's offsets for the audit log. */
+    static Stream<AuditDraft> changeIn(String group, Stream<String> topics) {
+        return topics.map(each -> AuditDraft.ofGroup(group, each, each));
     }
 }

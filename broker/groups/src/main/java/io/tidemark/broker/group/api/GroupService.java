@@ -73,7 +73,9 @@ public final class GroupService implements BrokerService {
         Authorization access = context.authorization();
         return List.of(new JoinGroupApi(groups), new SyncGroupApi(groups), new HeartbeatApi(groups),
                 new LeaveGroupApi(groups), new DescribeGroupsApi(groups), new ListGroupsApi(groups),
-                new DeleteGroupsApi(groups), new OffsetCommitApi(groups, images),
+                new DeleteGroupsApi(groups), 
+                new OffsetCommitApi(groups, images,
+                        access.auditLog().map(log -> new OffsetResetAudit(log, context.clock()))),
                 new TxnOffsetCommitApi(groups, images, verifier), new OffsetFetchApi(groups, images),
                 new OffsetDeleteApi(groups, images),
                 new ConsumerGroupHeartbeatApi(groups, images, access.visibleTopics()),

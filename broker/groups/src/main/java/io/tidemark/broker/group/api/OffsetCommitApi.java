@@ -9,9 +9,12 @@ import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.group.GroupCoordinators;
+import io.tidemark.broker.group.committed.OffsetTable;
 import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -26,7 +29,8 @@ import org.apache.kafka.common.requests.OffsetCommitRequest;
  * OffsetCommit (key 8), versions 2 to 10: commits a group's offsets. Partitions that do not exist get an error each;
  * the other offsets are committed together, or not at all. From version 10 on topics are identified by id.
  */
-public record OffsetCommitApi(GroupCoordinators groups, MetadataCache images)
+public record OffsetCommitApi(GroupCoordinators groups, MetadataCache images,
+        Optional<OffsetResetAudit> audit)
         implements
             ApiHandler<OffsetCommitRequestData, OffsetCommitResponseData> {
     private static final short FIRST_WITH_MEMBER_EPOCHS = 9;
@@ -55,11 +59,16 @@ public record OffsetCommitApi(GroupCoordinators groups, MetadataCache images)
         OffsetCommitResponseBuilder results = new OffsetCommitResponseBuilder(
                 request.version() >= FIRST_WITH_IDS, error -> forVersion(error, request.version()));
         OffsetCommitRequestData known = results.validate(request.body(), images.get());
+        // Set on the coordinator's shard, and read on the thread that responds.
+        AtomicReference<OffsetTable> before = audit.isPresent() && OffsetResetAudit.isOutsideOfGroup(known)
+                ? new AtomicReference<>(OffsetTable.EMPTY) : null;
         if (known.topics().isEmpty())
             responder.respond(results.response());
         else
             groups.<OffsetCommitResponseData>submit(known.groupId(),
                     (machine, step, callback) -> {
+                        if (before != null)
+                            before.set(step.newest().offsets(known.groupId()));
                         if (request.version() < FIRST_WITH_MEMBER_EPOCHS
                                 && step.newest().hasMemberEpoch(known.groupId(), known.memberId()))
                             callback.accept(
@@ -68,7 +77,11 @@ public record OffsetCommitApi(GroupCoordinators groups, MetadataCache images)
                             machine.offsets().commits().commit(known, callback, step);
                     },
                     error -> OffsetCommitRequest.getErrorResponse(known, error),
-                    coordinated -> responder.respond(results.complete(coordinated)));
+                    coordinated -> {
+                        if (before != null)
+                            audit.orElseThrow().record(request.connection(), known, before.get(), coordinated);
+                        responder.respond(results.complete(coordinated));
+                    });
     }
 
     private static Errors forVersion(Errors error, short version) {

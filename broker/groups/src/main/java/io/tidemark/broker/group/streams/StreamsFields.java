@@ -5,6 +5,7 @@ import io.tidemark.broker.group.member.GroupRefusal;
 import io.tidemark.broker.group.member.SenderIdentity;
 import io.tidemark.broker.group.state.MemberAssignment;
 import io.tidemark.broker.group.topology.StreamsTopology;
+import io.tidemark.common.config.InternalTopics;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -82,7 +83,7 @@ final class StreamsFields {
         List<String> topics = topology.topics().toList();
         if (topics.size() > MAX_TOPICS)
             return "The topology has more than " + MAX_TOPICS + " topics.";
-        return topics.stream().filter(each -> Topic.isInternal(each) || !Topic.isValid(each)).findFirst()
+        return topics.stream().filter(each -> InternalTopics.isInternal(each) || !Topic.isValid(each)).findFirst()
                 .map(each -> "Topic " + each + " cannot be used by an application.")
                 .orElseGet(topology::defect);
     }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.mirror.port;
 
+import io.tidemark.common.audit.AuditActor;
 import io.tidemark.common.mirror.MirrorChange;
 import io.tidemark.common.mirror.MirrorResponse;
 import java.util.function.Consumer;
@@ -12,4 +13,9 @@ public interface MirrorController {
      * @param done called once, on any thread; with an error code also if the outcome is unknown
      */
     void submit(String mirror, MirrorChange change, Consumer<MirrorResponse> done);
+
+    /** Sends a change that a client has asked for, whom the audit trail names. */
+    default void submitFor(AuditActor actor, String mirror, MirrorChange change, Consumer<MirrorResponse> done) {
+        submit(mirror, change, done);
+    }
 }

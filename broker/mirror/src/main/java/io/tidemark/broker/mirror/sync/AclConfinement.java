@@ -6,6 +6,8 @@ import static io.tidemark.common.access.AclPatterns.prefixOf;
 import io.tidemark.broker.mirror.sync.MirrorScope.Relation;
 import io.tidemark.common.access.CopiedAclIds;
 import io.tidemark.common.access.StandardAcl;
+import io.tidemark.common.audit.AuditTopic;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -26,7 +28,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
@@ -64,7 +65,7 @@ final class AclConfinement {
             MirroredTopicChanged state = image.mirrors().topic(each.id());
             if (state != null && state.getMirror().equals(mirror.getName()))
                 (state.getPromoted() ? promoted : own).add(each.name());
-            else if (!Topic.isInternal(each.name()) && !promoted.contains(each.name()))
+            else if (!InternalTopics.isInternal(each.name()) && !promoted.contains(each.name()))
                 foreign.add(each.name());
         }
         scope.of(source, image).stream().filter(each -> scope.relation(each, image) == Relation.MISSING)
@@ -86,6 +87,9 @@ final class AclConfinement {
 
     /** Keeps the ACL as it is if the mirror takes every name that it matches, and no other topic here has one. */
     private Stream<AclAdded> confineToTopics(AclAdded acl, SyncFindings findings) {
+        // The auditors of the source are not those of this cluster.
+        if (AuditTopic.is(acl.getResourceName()))
+            return Stream.empty();
         Optional<String> prefix = prefixOf(acl);
         Optional<String> opened = matching(acl, foreign).findFirst();
         if (opened.isEmpty()

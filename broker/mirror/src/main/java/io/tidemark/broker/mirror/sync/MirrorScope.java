@@ -1,5 +1,6 @@
 package io.tidemark.broker.mirror.sync;
 
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.TopicImage;
@@ -13,7 +14,6 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +87,7 @@ final class MirrorScope {
 
     private static boolean isInternal(MetadataResponseTopic topic) {
         return (topic.isInternal() && !topic.name().equals(RegistryTopic.NAME))
-                || Topic.isInternal(topic.name())
+                || InternalTopics.isInternal(topic.name())
                 || topic.name().equals(REMOTE_LOG_METADATA);
     }
 

@@ -14,6 +14,7 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchResponse;
@@ -40,12 +41,22 @@ public final class ConnectionActivity {
         String library();
 
         boolean isDelegated();
+
+        /** Whether a broker uses the connection for itself. */
+        boolean isBrokerOn(String interBrokerListener);
+    }
+
+    /** Learns of each topic whose records a request has read or written; the topic is its id or its name. */
+    @FunctionalInterface
+    public interface RecordsObserver {
+        void onRecords(ApiKeys request, Object topic, ClientFacts client);
     }
 
     private record DeniedRight(String request, AccessRight missing, long atNanos) {}
 
     private final ClientFacts client;
     private final Clock clock;
+    private final RecordsObserver observer;
     private final long openedNanos;
     private @Nullable ShardClients shard;
     private TopicUses.@Nullable OfClient uses;
@@ -60,7 +71,8 @@ public final class ConnectionActivity {
     private long produceErrorNanos;
     private volatile @Nullable DeniedRight denied;
 
-    public ConnectionActivity(ClientFacts client, Clock clock) {
+    public ConnectionActivity(ClientFacts client, Clock clock, RecordsObserver observer) {
+        this.observer = observer;
         this.client = client;
         this.clock = clock;
         openedNanos = clock.monotonicNanos();
@@ -148,16 +160,16 @@ public final class ConnectionActivity {
         } else if (message instanceof FetchResponseData fetch) {
             for (var topic : fetch.responses()) {
                 if (hasRecords(topic.partitions()))
-                    use(key(topic.topicId(), topic.topic())).read(nowNanos);
+                    use(ApiKeys.FETCH, key(topic.topicId(), topic.topic())).read(nowNanos);
             }
         } else if (message instanceof ShareFetchResponseData fetch) {
             for (var topic : fetch.responses()) {
                 if (topic.partitions().stream().anyMatch(each -> !each.acquiredRecords().isEmpty()))
-                    use(topic.topicId()).read(nowNanos);
+                    use(ApiKeys.SHARE_FETCH, topic.topicId()).read(nowNanos);
             }
         } else if (message == null) {
             for (Object topic : unacknowledgedTopics)
-                use(topic).wrote(nowNanos);
+                use(ApiKeys.PRODUCE, topic).wrote(nowNanos);
         }
     }
 
@@ -172,7 +184,7 @@ public final class ConnectionActivity {
             }
         }
         if (isWritten)
-            use(key(topic.topicId(), topic.name())).wrote(nowNanos);
+            use(ApiKeys.PRODUCE, key(topic.topicId(), topic.name())).wrote(nowNanos);
     }
 
     private static boolean hasRecords(List<FetchResponseData.PartitionData> partitions) {
@@ -187,7 +199,8 @@ public final class ConnectionActivity {
         return id.equals(Uuid.ZERO_UUID) ? name : id;
     }
 
-    private TopicUses.LastUse use(Object topic) {
+    private TopicUses.LastUse use(ApiKeys request, Object topic) {
+        observer.onRecords(request, topic, client);
         if (uses == null || uses.isForgotten())
             uses = Objects.requireNonNull(shard).uses().of(name());
         return uses.of(topic);

@@ -1,7 +1,9 @@
 package io.tidemark.broker.net.security;
 
 import io.tidemark.broker.authentication.NodeAuthentication;
+import io.tidemark.common.sasl.Objection;
 import io.tidemark.common.tls.NodeTls;
+import java.net.InetAddress;
 import java.util.concurrent.Executor;
 
 /**
@@ -14,4 +16,16 @@ import java.util.concurrent.Executor;
  * @param refusals logs the connections that are refused
  */
 public record ConnectionSecurity(NodeTls tls, NodeAuthentication authentication, Executor handshakes,
-        RefusalLog refusals) {}
+        RefusalLog refusals, ClientAudit audit) {
+    /** Creates that of a node without an audit trail. */
+    public ConnectionSecurity(NodeTls tls, NodeAuthentication authentication, Executor handshakes,
+            RefusalLog refusals) {
+        this(tls, authentication, handshakes, refusals, ClientAudit.NONE);
+    }
+
+    /** Reports a client of a Kafka listener that has failed to authenticate. */
+    public void onRefused(Objection objection, InetAddress client) {
+        refusals.add(objection.kind(), client, objection.sentence());
+        audit.onFailedLogin(objection, client, ClientAudit.KAFKA_LOGIN);
+    }
+}

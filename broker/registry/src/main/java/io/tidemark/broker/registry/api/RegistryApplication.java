@@ -1,7 +1,6 @@
 package io.tidemark.broker.registry.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.broker.http.HttpApplication;
 import io.tidemark.broker.http.HttpCall;
 import io.tidemark.broker.http.HttpReply;
@@ -24,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the REST API. While the leader of {@code _schemas} cannot be reached, a node answers with what it has, but never
@@ -118,23 +116,18 @@ public final class RegistryApplication implements HttpApplication {
         /** Deciding here first keeps refusals, repetitions and the comparison of schemas out of the writer's queue. */
         private <T> CompletableFuture<HttpReply> write(Update<T> update, RegistryRequest request) {
             RegistryChange<T> change = update.change().apply(request);
-            RegistryChange.Decided<T> decided = change.decide(request.image());
+            RegistryAudit audit = new RegistryAudit(routed, request.image());
+            RegistryChange.Decided<T> decided;
+            try {
+                decided = change.decide(request.image());
+            } catch (RegistryException refusal) {
+                audit.record(null, refusal);
+                throw refusal;
+            }
             if (decided.records().isEmpty())
                 return CompletableFuture.completedFuture(reply(update.reply().apply(decided.result())));
-            return store.submit(change).thenApply(update.reply()).whenComplete(this::audit)
+            return store.submit(change).thenApply(update.reply()).whenComplete(audit::record)
                     .thenApplyAsync(this::reply, pool);
-        }
-
-        private void audit(@Nullable JsonNode result, @Nullable Throwable failure) {
-            if (failure != null && RegistryException.unwrap(failure) instanceof RegistryException refusal
-                    && refusal.error().status() < RegistryError.INTERNAL.status())
-                return;
-            HttpCall call = routed.call();
-            JsonNode summary = result instanceof ObjectNode version && version.has("id")
-                    ? version.deepCopy().retain("version", "id") : result;
-            call.caller().auditChange(call.method(), "/" + String.join("/", call.path())
-                    + (routed.flag("permanent") ? " permanently: " : ": ")
-                    + (summary == null ? "outcome unknown" : summary));
         }
 
         private CompletableFuture<HttpReply> serveStale(Throwable outage) {

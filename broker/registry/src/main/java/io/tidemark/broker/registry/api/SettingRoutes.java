@@ -73,7 +73,7 @@ final class SettingRoutes {
         return RegistryChange.idempotent(image -> ScopeSettings.updateConfig(image, scope, update));
     }
 
-    private static JsonNode describeUpdate(SubjectConfig update) {
+    static JsonNode describeUpdate(SubjectConfig update) {
         ObjectNode reply = update.toJson();
         return reply.has(SubjectConfig.LEVEL) ? reply.set(LEVEL, reply.remove(SubjectConfig.LEVEL)) : reply;
     }

@@ -1,6 +1,7 @@
 package io.tidemark.broker.registry.api;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.http.HttpCall;
 import io.tidemark.broker.http.HttpCaller;
 import io.tidemark.broker.http.HttpReply;
@@ -8,6 +9,7 @@ import io.tidemark.broker.registry.resolve.ParsedSchemas;
 import io.tidemark.broker.registry.state.RegistryJson;
 import io.tidemark.broker.registry.store.SimulatedSchemaTopic;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.audit.AuditEntry;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.schema.parse.SchemaParser;
 import java.net.InetAddress;
@@ -28,6 +30,7 @@ final class SimulatedRegistry implements HttpCaller {
 
     final SimulatedSchemaTopic topic = new SimulatedSchemaTopic(1);
     final List<String> audit = new ArrayList<>();
+    final List<AuditEntry> events = new ArrayList<>();
     final Map<String, String> headers = new HashMap<>();
     Predicate<AccessRight> rights = _ -> true;
     HttpReply lastReply = new HttpReply(0, Map.of(), ByteBuffer.allocate(0));
@@ -115,7 +118,8 @@ final class SimulatedRegistry implements HttpCaller {
     }
 
     @Override
-    public void auditChange(String request, String change) {
-        audit.add(request + " " + change.replace('"', '\''));
+    public void audit(String request, AuditDraft event) {
+        events.add(event.entry());
+        audit.add(request + " " + event.entry().details().getOrDefault(AuditDraft.SUMMARY, "").replace('"', '\''));
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.share.api;
 
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.api.RequestedPartitions;
 import io.tidemark.broker.coordinator.FieldWriter;
 import io.tidemark.broker.operation.NodeOperation;
@@ -8,8 +9,10 @@ import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.broker.share.partition.SharePartitions;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.NodeRevision;
+import io.tidemark.common.status.CallPart;
 import io.tidemark.common.status.NodeCall;
 import io.tidemark.common.status.RedriveRequest;
 import io.tidemark.common.status.RedriveResult;
@@ -20,6 +23,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Takes a step of a redrive in a partition that this broker leads. Thread-safe. */
@@ -33,14 +38,27 @@ record RedriveOperation(SharePartitions partitions, MetadataCache images) {
                 OperationRule.<RedriveRequest>requiring((request, _) -> List.of(
                         new AccessRight(AclOperation.READ, ResourceType.GROUP, request.getGroup()),
                         new AccessRight(AclOperation.READ, ResourceType.TOPIC, request.getTopic()))),
-                OperationAudit.each(RedriveOperation::audit), (_, request) -> redrive(request));
+                OperationAudit.each("Redrive", RedriveOperation::audit).withErrors(CallPart.class,
+                        part -> NodeCall.REDRIVE.resultIn(part).stream().map(RedriveOperation::error)),
+                (_, request) -> redrive(request));
     }
 
-    private static Stream<String> audit(RedriveRequest request) {
+    private static Stream<AuditDraft> audit(RedriveRequest request) {
         return request.getOffsetsCount() == 0 ? Stream.empty()
-                : Stream.of("redrives %s records of %s-%s to group '%s' in step %s".formatted(
+                : Stream.of(AuditDraft.change(AuditResource.group(request.getGroup()),
+                        "redrives %s records of %s-%s to group '%s' in step %s".formatted(
                         request.getOffsetsCount(), request.getTopic(), request.getPartition(),
-                        request.getGroup(), request.getStep()));
+                        request.getGroup(), request.getStep()))
+                        .inTopic(request.getTopic()));
+    }
+
+    private static ApiError error(RedriveResult result) {
+        return switch (result.getOutcome()) {
+            case STORED -> ApiError.NONE;
+            case TRY_AGAIN, UNRECOGNIZED -> new ApiError(Errors.REQUEST_TIMED_OUT);
+            case NO_STATE, NO_ROOM, EARLIER_RELEASE ->
+                new ApiError(Errors.INVALID_REQUEST, result.getOutcome().name());
+        };
     }
 
     private CompletionStage<RedriveResult> redrive(RedriveRequest request) {

@@ -15,11 +15,13 @@ import io.tidemark.broker.transaction.partition.MarkerAppends.OffsetTransactionC
 import io.tidemark.broker.transaction.partition.MarkerSender;
 import io.tidemark.broker.transaction.partition.TransactionVerifier;
 import io.tidemark.broker.transactional.TransactionVerification;
+import io.tidemark.common.audit.AuditActor;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.key.InternalTopicKeys;
 import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
 
@@ -49,7 +51,13 @@ public final class TransactionService implements BrokerService {
         transactions = new TransactionCoordinators(config, context.replicas(), images, context.clock(),
                 context.io(),
                 new MarkerSender(images, context.peers().get()), producerIds::next, context.budgets(),
-                new DeletedTopicMarkers(images, context.forwarding()::changeDeletedTopic));
+                new DeletedTopicMarkers(images,
+                        (request, done) -> context.forwarding().changeDeletedTopic(request, AuditActor.CLUSTER, done)));
+    }
+
+    /** Passes on a producer id that nobody else has, or -1 if there is none in time. Safe on any thread. */
+    public void nextProducerId(LongConsumer callback) {
+        producerIds.next(callback);
     }
 
     /** A mirror's producers bring the ids of earlier eras with them. */

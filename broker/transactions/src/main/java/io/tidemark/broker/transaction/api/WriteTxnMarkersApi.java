@@ -5,6 +5,7 @@ import io.tidemark.broker.api.AccessDecision;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
+import io.tidemark.broker.api.AuditDraft;
 import io.tidemark.broker.api.AuditRule;
 import io.tidemark.broker.api.ClientAccess;
 import io.tidemark.broker.api.FanOut;
@@ -13,6 +14,7 @@ import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.transaction.partition.MarkerAppends;
 import io.tidemark.broker.transactional.TransactionEnd;
 import io.tidemark.common.access.AccessRight;
+import io.tidemark.common.audit.AuditResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -118,12 +120,13 @@ public record WriteTxnMarkersApi(MarkerAppends markers)
     /** Operators abort transactions by this key; for brokers it is routine. */
     static final class MarkerAudit implements AuditRule<WriteTxnMarkersRequestData> {
         @Override
-        public Stream<String> requested(WriteTxnMarkersRequestData request) {
+        public Stream<AuditDraft> requested(WriteTxnMarkersRequestData request) {
             return request.markers().stream()
-                    .map(marker -> "%s the transaction of producer %d in %s".formatted(
-                            marker.transactionResult() ? "commits" : "aborts", marker.producerId(),
-                            AuditRule.list(marker.topics(),
-                                    each -> each.name() + " " + each.partitionIndexes())));
+                    .flatMap(marker -> marker.topics().stream()
+                            .map(each -> AuditDraft.change(AuditResource.topic(each.name()),
+                                    "%s the transaction of producer %d in [%s %s]".formatted(
+                                            marker.transactionResult() ? "commits" : "aborts",
+                                            marker.producerId(), each.name(), each.partitionIndexes()))));
         }
 
         @Override

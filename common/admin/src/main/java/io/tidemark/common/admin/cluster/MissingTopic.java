@@ -1,6 +1,7 @@
 package io.tidemark.common.admin.cluster;
 
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.key.NearestName;
 import java.util.Collection;
 import java.util.List;
@@ -43,7 +44,7 @@ public final class MissingTopic extends UnknownTopicOrPartitionException {
         Set<String> existing = Set.of();
         List<DeletedTopicSummary> deleted = List.of();
         try {
-            if (!Topic.isInternal(name) && !cluster.usesControllers()) {
+            if (!InternalTopics.isInternal(name) && !cluster.usesControllers()) {
                 existing = cluster.topicNames(true);
                 deleted = DeletedTopicsClient.open(cluster).all();
             }

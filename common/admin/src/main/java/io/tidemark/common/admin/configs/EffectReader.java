@@ -8,6 +8,7 @@ import io.tidemark.common.admin.configs.SettingsEffect.Consequence;
 import io.tidemark.common.admin.configs.SettingsEffect.Transition;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.Wording;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.key.ConfigKey;
 import io.tidemark.common.config.key.ReplicationKeys;
 import io.tidemark.common.config.key.TieringKeys;
@@ -34,7 +35,6 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.apache.kafka.common.internals.Topic;
 
 /** Reads the settings and the logs from which a {@link SettingsEffect} follows. Used once, by one thread. */
 final class EffectReader {
@@ -198,7 +198,7 @@ final class EffectReader {
                 .values().stream().flatMap(each -> each.values().stream())
                 .flatMap(each -> each.replicaInfos().entrySet().stream())
                 .filter(each -> each.getValue().size() > 0).map(each -> each.getKey().topic())
-                .anyMatch(each -> !visible.contains(each) && !Topic.isInternal(each));
+                .anyMatch(each -> !visible.contains(each) && !InternalTopics.isInternal(each));
     }
 
     private SettingLayers layers(Node broker) throws CommandException {

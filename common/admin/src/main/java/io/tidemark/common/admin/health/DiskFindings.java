@@ -2,6 +2,7 @@ package io.tidemark.common.admin.health;
 
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.Wording;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.status.LogDirectoryDisk;
 import io.tidemark.common.status.ResourcesPart;
 import java.util.ArrayList;
@@ -9,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.internals.Topic;
 
 /** Judges log directories: failed ones, and disks that are full or will be soon. */
 final class DiskFindings {
@@ -69,7 +69,7 @@ final class DiskFindings {
         node.directories().stream().filter(each -> each.path().equals(disk.getDirectory()))
                 .forEach(each -> here.addAll(each.replicas()));
         return cluster.partitions().stream()
-                .filter(each -> each.leader() == node.id() && !Topic.isInternal(each.topic())
+                .filter(each -> each.leader() == node.id() && !InternalTopics.isInternal(each.topic())
                         && here.contains(each.id()))
                 .count();
     }

@@ -169,6 +169,10 @@ public final class TopicKeys {
             .flag("deletion.protection.enable", false)
             .defaultsTo(false, "false, but true for the cluster's own topics").own().served()
             .doc("Whether requests are refused that delete the topic, delete its records or shorten its retention.");
+    public static final ConfigKey<List<String>> AUDIT_OPERATIONS = TABLE.list("audit.operations")
+            .matching("a list of read and write", each -> List.of("read", "write").containsAll(each)).own()
+            .served()
+            .doc("Which accesses to its records the [audit trail](../operations/audit.md#reads-and-writes) has.");
     public static final ConfigKey<Boolean> RETENTION_FROM_ARRIVAL_ENABLE = TABLE
             .inheriting("retention.from.arrival.enable", LogKeys.LOG_RETENTION_FROM_ARRIVAL_ENABLE).own()
             .served()

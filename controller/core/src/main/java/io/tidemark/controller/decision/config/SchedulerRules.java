@@ -8,6 +8,7 @@ import static io.tidemark.common.config.key.TopicKeys.SCHEDULER_ENABLE;
 import static io.tidemark.common.config.key.TopicKeys.SCHEDULER_PAUSE;
 
 import io.tidemark.common.config.ConfigSource;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.SchemaRules;
 import io.tidemark.common.config.TopicConfig;
 import io.tidemark.common.config.key.Parsed;
@@ -15,7 +16,6 @@ import io.tidemark.common.id.RegistryTopic;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.kafka.common.internals.Topic;
 
 /** Validates the configs of topics with {@code scheduler.enable}. */
 public final class SchedulerRules {
@@ -35,7 +35,7 @@ public final class SchedulerRules {
         if (!topic.get(SCHEDULER_ENABLE))
             return !topic.get(SCHEDULER_PAUSE) ? Optional.empty()
                     : Optional.of("scheduler.pause has no effect on a topic without scheduler.enable.");
-        if (Topic.isInternal(name) || name.equals(RegistryTopic.NAME)
+        if (InternalTopics.isInternal(name) || name.equals(RegistryTopic.NAME)
                 || topic.get(ERRORS_DEADLETTERQUEUE_GROUP_ENABLE))
             return Optional.of("An internal topic or a dead-letter topic cannot have scheduler.enable.");
         if (topic.source(CLEANUP_POLICY) != ConfigSource.TOPIC_CONFIG

@@ -13,6 +13,7 @@ import static io.tidemark.common.config.key.TopicKeys.RETENTION_BYTES;
 import static io.tidemark.common.config.key.TopicKeys.RETENTION_MS;
 import static io.tidemark.common.config.key.TopicKeys.SCHEMA_PAYLOAD_VALIDATION;
 
+import io.tidemark.common.audit.AuditTopic;
 import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.SchemaRules;
@@ -23,8 +24,8 @@ import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.FeaturesImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import java.util.List;
 import java.util.Optional;
-import org.apache.kafka.common.internals.Topic;
 
 /** Validates the effective configs of a topic together. */
 final class TopicRules {
@@ -39,7 +40,16 @@ final class TopicRules {
     static Optional<String> problem(String name, TopicConfig topic, NodeConfig node) {
         if (topic.get(MIN_COMPACTION_LAG_MS) > topic.get(MAX_COMPACTION_LAG_MS))
             return Optional.of(order(topic, MIN_COMPACTION_LAG_MS, MAX_COMPACTION_LAG_MS));
+        if (AuditTopic.is(name) && !takesEvents(topic))
+            return Optional.of("The audit topic needs cleanup.policy=delete, and a max.message.bytes and a"
+                    + " segment.bytes of at least " + AuditTopic.MAX_BATCH_BYTES + ".");
         return topic.get(REMOTE_STORAGE_ENABLE) ? remoteProblem(name, topic, node) : Optional.empty();
+    }
+
+    private static boolean takesEvents(TopicConfig topic) {
+        return topic.get(TopicKeys.CLEANUP_POLICY).equals(List.of("delete"))
+                && topic.get(TopicKeys.MAX_MESSAGE_BYTES) >= AuditTopic.MAX_BATCH_BYTES
+                && topic.get(TopicKeys.SEGMENT_BYTES) >= AuditTopic.MAX_BATCH_BYTES;
     }
 
     /** Returns what is invalid about a change, in a sentence; empty if nothing is. */
@@ -61,7 +71,7 @@ final class TopicRules {
             return !topic.get(SCHEMA_PAYLOAD_VALIDATION) ? Optional.empty()
                     : Optional.of("schema.payload.validation has no effect alone: set it to false, or set"
                             + " confluent.value.schema.validation or confluent.key.schema.validation to true.");
-        if (Topic.isInternal(name) || name.equals(RegistryTopic.NAME)
+        if (InternalTopics.isInternal(name) || name.equals(RegistryTopic.NAME)
                 || topic.get(ERRORS_DEADLETTERQUEUE_GROUP_ENABLE))
             return Optional.of("An internal topic or a dead-letter topic cannot have schema validation:"
                     + " brokers write records without a schema to it.");

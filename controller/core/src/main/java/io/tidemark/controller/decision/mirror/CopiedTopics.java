@@ -29,7 +29,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
@@ -69,7 +68,7 @@ final class CopiedTopics {
     void apply(SourceTopicDefinition source) {
         TopicImage topic = batch.image().topics().topic(source.getName());
         MirroredTopicChanged state = topic == null ? null : batch.image().mirrors().topic(topic.id());
-        if (Topic.isInternal(source.getName())) {
+        if (InternalTopics.isInternal(source.getName())) {
             batch.report("topic", source.getName(), "An internal topic is not copied.", false);
         } else if (state == null
                 && batch.image().mirrors().movedTopics(mirror.getName()).contains(source.getName())) {

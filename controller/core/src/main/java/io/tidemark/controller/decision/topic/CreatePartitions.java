@@ -2,6 +2,7 @@ package io.tidemark.controller.decision.topic;
 
 import static io.tidemark.controller.decision.Refusal.refused;
 
+import io.tidemark.common.audit.AuditTopic;
 import io.tidemark.common.config.key.InternalTopicKeys;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.Era;
@@ -105,6 +106,8 @@ public final class CreatePartitions
             return refused(Errors.INVALID_TOPIC_EXCEPTION, "Partitions cannot be added to " + topic.name()
                     + ": groups and transactions are found by the number of its partitions, and would lose their"
                     + " state.");
+        if (AuditTopic.is(topic.name()) && topic.partitions().size() >= AuditTopic.PARTITIONS)
+            return refused(Errors.INVALID_TOPIC_EXCEPTION, "Partitions cannot be added to the audit topic.");
         if (!isForMirror && new TopicConfigs(image, context).of(topic).get(TopicKeys.SCHEDULER_ENABLE))
             return refused(Errors.INVALID_TOPIC_EXCEPTION, "Partitions cannot be added to a topic with"
                     + " scheduler.enable: its keys would move, and cancellations would miss their schedules.");

@@ -2,6 +2,8 @@ package io.tidemark.controller.decision.topic;
 
 import static io.tidemark.controller.decision.Refusal.refused;
 
+import io.tidemark.common.audit.AuditActor;
+import io.tidemark.common.audit.AuditTopic;
 import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.RestoredTopic;
@@ -90,7 +92,7 @@ final class TopicCreation {
             return new Outcome.Created(existing.id(), existing.partitions().size(),
                     existing.partitions().get(0).replicas().size(), stored(topic));
         Optional<Refusal> refusal = refuseName(topic.name()).or(() -> refuseConfigs(topic))
-                .or(() -> refuseRestore(topic)).or(() -> refuseByConfigPolicy(topic));
+                .or(() -> refuseAuditTopic(topic)).or(() -> refuseRestore(topic)).or(() -> refuseByConfigPolicy(topic));
         if (refusal.isPresent())
             return new Outcome.Refused(refusal.get());
         return switch (topic.assignments().isEmpty() ? placed(topic)
@@ -101,7 +103,7 @@ final class TopicCreation {
     }
 
     private Outcome commit(CreatableTopic topic, NewPartitions.Placed partitions) {
-        Optional<Refusal> refusal = context.policies().refuse(() -> question(topic, partitions))
+        Optional<Refusal> refusal = policies(topic).refuse(() -> question(topic, partitions))
                 .or(() -> context.quota().charge(partitions.replicas().size()));
         if (refusal.isPresent())
             return new Outcome.Refused(refusal.get());
@@ -128,11 +130,16 @@ final class TopicCreation {
                 own);
     }
 
+    /** A policy for the topics of applications must not keep the audit trail from beginning. */
+    private PolicyVerdicts policies(CreatableTopic topic) {
+        return AuditTopic.is(topic.name()) ? PolicyVerdicts.NONE : context.policies();
+    }
+
     /** As in Kafka, the configs of a new topic count as a change of configs. */
     private Optional<Refusal> refuseByConfigPolicy(CreatableTopic topic) {
         if (topic.configs().isEmpty())
             return Optional.empty();
-        return context.policies()
+        return policies(topic)
                 .refuse(() -> new PolicyVerdicts.OfConfigs(new AlterConfigPolicy.RequestMetadata(
                         new ConfigResource(ConfigResource.Type.TOPIC, topic.name()),
                         Collections.unmodifiableMap(own(topic)))));
@@ -213,6 +220,14 @@ final class TopicCreation {
                 .flatMap(other -> refused(Errors.INVALID_TOPIC_EXCEPTION, "The name collides with the topic "
                         + other
                         + ", which differs only in dots and underscores: their metric names would be the same."));
+    }
+
+    private Optional<Refusal> refuseAuditTopic(CreatableTopic topic) {
+        boolean isOfBroker = context.principal().equals(AuditActor.CLUSTER.user())
+                && topic.numPartitions() == AuditTopic.PARTITIONS;
+        return !AuditTopic.is(topic.name()) || isOfBroker ? Optional.empty()
+                : refused(Errors.INVALID_TOPIC_EXCEPTION,
+                        "This name is reserved for the audit trail: set audit.enable, and the brokers create it.");
     }
 
     private Optional<Refusal> refuseConfigs(CreatableTopic topic) {

@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.topic;
 
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.metadata.image.BrokerIds;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.server.policy.CreateTopicPolicy.RequestMetadata;
 
 /** The undelete of one topic under a name, which may be the one that it had. */
@@ -53,7 +53,7 @@ record TopicUndeletion(ClusterImage image, KeptTopic kept, String name, Decision
     }
 
     private Optional<String> problemOfNewName() {
-        if (Topic.isInternal(name) || name.equals(RegistryTopic.NAME))
+        if (InternalTopics.isInternal(name) || name.equals(RegistryTopic.NAME))
             return Optional.of(
                     "The name " + name + " is reserved for the cluster's own records: choose another one.");
         Map<String, String> own = kept.config().values();

@@ -318,6 +318,17 @@ groups:
           summary: "{{ $value }} schedules of {{ $labels.topic }} are not accepted by their targets"
           description: "They stay pending. 'tidemark explain topic {{ $labels.topic }}' names each target and the reason."
 
+  - name: tidemark-audit
+    rules:
+      - alert: TidemarkAuditTrailStalled
+        expr: sum(rate(tidemark_audit_events_written_total{job="tidemark"}[1m])) == 0 and max(tidemark_audit_metadata_backlog_bytes{job="tidemark"}) > 0 or sum(rate(tidemark_audit_write_failures_total{job="tidemark"}[1m])) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The audit topic takes no writes"
+          description: "Events wait, and are lost when their queues are full. 'tidemark cluster status' has the cause."
+
   - name: tidemark-backup
     rules:
       - alert: TidemarkBackupLate

@@ -52,7 +52,7 @@ public final class AuditRecorder implements ClientAudit {
     private final FloodSummary doubtful = new FloodSummary(each -> add(changes, each));
     private final Set<Access> remembered = ConcurrentHashMap.newKeySet();
     private final AtomicLong lost = new AtomicLong();
-    private long reportedLost;
+    private volatile long reportedLost;
     private volatile String clusterId = "";
     private volatile AuditedTopics topics = AuditedTopics.NONE;
 
@@ -154,15 +154,12 @@ public final class AuditRecorder implements ClientAudit {
     /** Queues the number of events that were lost since the last report, once there is room. On the writers' shard. */
     void reportLosses() {
         long count = unreportedLosses();
-        if (count > 0 && changes.offer(json(
-                AuditEntry.of(Kind.LOSS, AuditActor.CLUSTER, "Audit", AuditResource.broker(nodeId))
-                        .withOutcome(Result.FAILURE, "The broker had no room for further events.")
-                        .withCount(count))))
+        if (count > 0 && changes.offer(json(AuditEntry.loss(AuditResource.broker(nodeId), count, Result.FAILURE,
+                "The broker had no room for further events."))))
             reportedLost += count;
     }
 
-    /** On the writers' shard. */
-    long unreportedLosses() {
+    private long unreportedLosses() {
         return lost.get() - reportedLost;
     }
 
@@ -172,6 +169,11 @@ public final class AuditRecorder implements ClientAudit {
 
     long queued() {
         return queues().stream().mapToLong(EventQueue::size).sum();
+    }
+
+    /** Returns how many events the trail would lack without a report, if the node ended now. */
+    long unwritten() {
+        return queued() + unreportedLosses();
     }
 
     long lost() {

@@ -18,6 +18,7 @@ import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.task.LogLimiter;
+import io.tidemark.controller.call.AuditReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
 public final class AuditService implements BrokerService {
     private static final int CREATION_MS = 1_000;
     private static final int FLUSH_MS = 2_000;
-    private static final int FLUSH_POLL_MS = 10;
+    private static final int LAST_FLUSH_MS = 500;
     private static final int WARNING_INTERVAL_MS = 600_000;
     private static final Logger LOG = LoggerFactory.getLogger(AuditService.class);
 
@@ -82,7 +83,7 @@ public final class AuditService implements BrokerService {
     }
 
     private TrailWriters start() {
-        TrailWriters started = new TrailWriters(context, broker.peers(), broker.forwarding()::confirmAuditEvents);
+        TrailWriters started = new TrailWriters(context, broker.peers(), broker.forwarding()::reportAudit);
         recorder.ifPresent(events -> {
             started.add(events, broker.config().get(SecurityKeys.AUDIT_INTERVAL_MS), producerIds);
             started.every(CREATION_MS, this::createTopic);
@@ -104,7 +105,7 @@ public final class AuditService implements BrokerService {
             isCreating = true;
             broker.topics().create(List.of(definition()), null, result -> {
                 isCreating = false;
-                if (!result.exists())
+                if (result.isRefused())
                     warn(result.problem());
             });
         } else if (!isCreating && context.partition(AuditTopic.PARTITIONS - 1).isEmpty()) {
@@ -156,43 +157,41 @@ public final class AuditService implements BrokerService {
                 .add(recorder.map(AuditRecorder::summarized).orElse(0L));
     }
 
-    /** A single broker can write only while it still leads. */
+    /** A single broker can write only while it still leads, and only until then can a broker reach the controller. */
     @Override
     public void beforeHandover() throws InterruptedException {
-        recorder.ifPresent(each -> each.record(ofThisBroker("StopAudit")));
-        flush();
+        if (writers == null || recorder.isEmpty())
+            return;
+        recorder.get().record(ofThisBroker("StopAudit"));
+        if (flush(FLUSH_MS))
+            return;
+        CountDownLatch reported = new CountDownLatch(1);
+        broker.forwarding().reportAudit(AuditReport.newBuilder().setUnwritten(
+                AuditReport.Unwritten.newBuilder().setBrokerId(context.nodeId()).setCount(recorder.get().unwritten()))
+                .build(),
+                reported::countDown);
+        if (!reported.await(FLUSH_MS, TimeUnit.MILLISECONDS))
+            LOG.debug("No controller has taken the report of unwritten audit events");
     }
 
     @Override
     public void close() throws InterruptedException {
-        flush();
         TrailWriters running = writers;
-        if (running != null)
-            context.shard().dispatch(running::close, () -> {});
-        recorder.filter(each -> each.queued() > 0).ifPresent(each -> LOG
-                .warn("Stopping with {} audit events that the audit topic has not taken", each.queued()));
+        if (running == null)
+            return;
+        if (!flush(LAST_FLUSH_MS))
+            LOG.warn("Stopping with {} audit events that the audit topic has not taken",
+                    recorder.orElseThrow().unwritten());
+        context.shard().dispatch(running::close, () -> {});
     }
 
-    /** Waits a moment for the queued events. */
-    private void flush() throws InterruptedException {
+    /** Waits until no event is queued, and returns whether that has happened in time. */
+    private boolean flush(int timeoutMs) throws InterruptedException {
         TrailWriters running = writers;
         if (running == null || recorder.isEmpty())
-            return;
-        CountDownLatch ended = new CountDownLatch(1);
-        context.shard().dispatch(() -> {
-            recorder.get().endSummaries();
-            awaitEmpty(running, recorder.get(), FLUSH_MS, ended);
-        }, ended::countDown);
-        if (!ended.await(2L * FLUSH_MS, TimeUnit.MILLISECONDS))
-            LOG.debug("The audit trail's writers have not ended in time");
-    }
-
-    private void awaitEmpty(TrailWriters running, AuditRecorder events, int leftMs, CountDownLatch ended) {
-        running.poll();
-        if (events.queued() > 0 && leftMs > 0)
-            context.shard().schedule(FLUSH_POLL_MS,
-                    () -> awaitEmpty(running, events, leftMs - FLUSH_POLL_MS, ended));
-        else
-            ended.countDown();
+            return true;
+        CountDownLatch flushed = new CountDownLatch(1);
+        context.shard().dispatch(() -> running.flush(recorder.get(), flushed::countDown), () -> {});
+        return flushed.await(timeoutMs, TimeUnit.MILLISECONDS);
     }
 }

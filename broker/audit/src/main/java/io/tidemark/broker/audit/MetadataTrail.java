@@ -2,9 +2,7 @@ package io.tidemark.broker.audit;
 
 import io.tidemark.broker.peer.BrokerClient;
 import io.tidemark.broker.produce.AppendCondition;
-import io.tidemark.common.audit.AuditActor;
 import io.tidemark.common.audit.AuditEntry;
-import io.tidemark.common.audit.AuditEntry.Kind;
 import io.tidemark.common.audit.AuditEntry.Result;
 import io.tidemark.common.audit.AuditEvent;
 import io.tidemark.common.audit.AuditJson;
@@ -14,8 +12,8 @@ import io.tidemark.common.audit.AuditTopic;
 import io.tidemark.common.metadata.image.AuditImage;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.record.AuditEventsQueued;
-import io.tidemark.common.metadata.record.AuditEventsWritten;
 import io.tidemark.common.port.Shard;
+import io.tidemark.controller.call.AuditReport;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,14 +47,14 @@ final class MetadataTrail {
     private final TrailContext context;
     private final TrailEndReader reader;
     private final BrokerClient client;
-    private final BiConsumer<AuditEventsWritten, Runnable> controller;
+    private final BiConsumer<AuditReport, Runnable> controller;
     private @Nullable Tail tail;
     private boolean isBusy;
     private boolean isConfirming;
 
     /** @param controller gets the progress, and then runs the task on any thread */
     MetadataTrail(TrailContext context, TrailEndReader reader, BrokerClient client,
-            BiConsumer<AuditEventsWritten, Runnable> controller) {
+            BiConsumer<AuditReport, Runnable> controller) {
         this.context = context;
         this.reader = reader;
         this.client = client;
@@ -130,10 +128,8 @@ final class MetadataTrail {
         if (count <= 0)
             return last;
         AuditPosition end = new AuditPosition(last.epoch(), nextSequence - 1);
-        AuditEntry loss = AuditEntry.of(Kind.LOSS, AuditActor.CLUSTER, "Audit", AuditResource.CLUSTER)
-                .withOutcome(Result.FAILURE, "Changes of the metadata are missing: the audit topic was deleted,"
-                        + " has lost records, or took no writes for too long.")
-                .withCount(count);
+        AuditEntry loss = AuditEntry.loss(AuditResource.CLUSTER, count, Result.FAILURE, "Changes of the metadata"
+                + " are missing: the audit topic was deleted, has lost records, or took no writes for too long.");
         long nowMs = context.clock().wallMs();
         records.add(TrailRecords.of(nowMs, AuditJson.write(new AuditEvent(end + "-lost", image.clusterId(),
                 context.nodeId(), Instant.ofEpochMilli(nowMs), loss)), end));
@@ -150,7 +146,7 @@ final class MetadataTrail {
                 failed(outcome.why());
                 return;
             }
-            context.onWritten(batch.records().size());
+            context.onWritten(AuditTopic.METADATA_PARTITION, batch.records().size());
             proceed(new Tail(at.term(), at.offset() + batch.records().size(), batch.last()));
         });
     }
@@ -175,7 +171,9 @@ final class MetadataTrail {
         isConfirming = true;
         Shard shard = context.shard();
         controller.accept(
-                AuditEventsWritten.newBuilder().setEpoch(written.epoch()).setSequence(written.sequence()).build(),
+                AuditReport.newBuilder().setWritten(
+                        AuditReport.Written.newBuilder().setEpoch(written.epoch()).setSequence(written.sequence()))
+                        .build(),
                 () -> shard.dispatch(() -> shard.schedule(TrailContext.RETRY_MS, () -> isConfirming = false),
                         () -> {}));
     }

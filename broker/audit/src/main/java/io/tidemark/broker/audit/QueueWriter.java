@@ -69,7 +69,7 @@ final class QueueWriter {
     private void onWritten(BrokerClient.WriteOutcome outcome, int count) {
         if (outcome.error() == Errors.NONE) {
             queue.remove(count);
-            context.onWritten(count);
+            context.onWritten(queue.partition, count);
             isBusy = false;
             poll();
             return;

@@ -17,6 +17,8 @@ import org.slf4j.LoggerFactory;
 /** What the writers of one broker share: their shard, the metadata, and their counts. Owned by that shard. */
 final class TrailContext {
     static final int RETRY_MS = 1_000;
+    /** Fewer attempts fail in any failover. */
+    private static final int FAILURES_TO_WARN = 10;
     private static final int LOG_INTERVAL_MS = 60_000;
     private static final Logger LOG = LoggerFactory.getLogger(TrailContext.class);
 
@@ -25,6 +27,7 @@ final class TrailContext {
     private final Clock clock;
     private final Supplier<ClusterImage> images;
     private final LogLimiter<Integer> warnings;
+    private final int[] failuresInARow = new int[AuditTopic.PARTITIONS];
     private final LongAdder written = new LongAdder();
     private final LongAdder failures = new LongAdder();
 
@@ -59,14 +62,15 @@ final class TrailContext {
                 ? Optional.empty() : Optional.of(new TopicIdPartition(topic.id(), number, AuditTopic.NAME));
     }
 
-    void onWritten(int events) {
+    void onWritten(int partition, int events) {
+        failuresInARow[partition] = 0;
         written.add(events);
     }
 
     /** Reports a failed attempt, and runs a task when the next one may begin. */
     void onFailure(int partition, String why, Runnable resume) {
         failures.increment();
-        if (warnings.admit(partition).isPresent())
+        if (++failuresInARow[partition] >= FAILURES_TO_WARN && warnings.admit(partition).isPresent())
             LOG.warn("Failed to write audit events to {}-{}, and will try again: {}", AuditTopic.NAME, partition,
                     why);
         shard.schedule(RETRY_MS, resume);

@@ -2,7 +2,7 @@ package io.tidemark.broker.audit;
 
 import io.tidemark.broker.peer.BrokerClient;
 import io.tidemark.broker.peer.Peers;
-import io.tidemark.common.metadata.record.AuditEventsWritten;
+import io.tidemark.controller.call.AuditReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -16,6 +16,7 @@ final class TrailWriters {
     static final int POLL_MS = 100;
     static final int SUMMARY_MS = 60_000;
     private static final int WRITE_TIMEOUT_MS = 5_000;
+    private static final int FLUSH_POLL_MS = 10;
 
     private final TrailContext context;
     private final Supplier<Peers> peers;
@@ -24,7 +25,7 @@ final class TrailWriters {
     private boolean isClosed;
 
     /** @param peers returns new connections. Each partition has its own, so that a stalled one delays no other */
-    TrailWriters(TrailContext context, Supplier<Peers> peers, BiConsumer<AuditEventsWritten, Runnable> controller) {
+    TrailWriters(TrailContext context, Supplier<Peers> peers, BiConsumer<AuditReport, Runnable> controller) {
         this.context = context;
         this.peers = peers;
         polls.add(new MetadataTrail(context, new TrailEndReader(context, peers.get()), newClient(),
@@ -55,7 +56,21 @@ final class TrailWriters {
         });
     }
 
-    void poll() {
+    /** Writes the events of this node at once, with the counts of repeats, and runs a task when none is queued. */
+    void flush(AuditRecorder recorder, Runnable done) {
+        recorder.endSummaries();
+        whenWritten(recorder, done);
+    }
+
+    private void whenWritten(AuditRecorder recorder, Runnable done) {
+        poll();
+        if (recorder.unwritten() == 0)
+            done.run();
+        else if (!isClosed)
+            context.shard().schedule(FLUSH_POLL_MS, () -> whenWritten(recorder, done));
+    }
+
+    private void poll() {
         polls.forEach(Runnable::run);
     }
 

@@ -6,10 +6,10 @@ import io.tidemark.broker.api.Forwarding;
 import io.tidemark.common.audit.AuditActor;
 import io.tidemark.common.audit.AuditEntry.Result;
 import io.tidemark.common.audit.AuditResource;
-import io.tidemark.common.metadata.record.AuditEventsWritten;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
 import io.tidemark.common.task.Outcome;
+import io.tidemark.controller.call.AuditReport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
@@ -37,8 +37,8 @@ record AuditedForwarding(Forwarding controllers, AuditLog audit) implements Forw
     }
 
     @Override
-    public void confirmAuditEvents(AuditEventsWritten written, Runnable done) {
-        controllers.confirmAuditEvents(written, done);
+    public void reportAudit(AuditReport report, Runnable done) {
+        controllers.reportAudit(report, done);
     }
 
     @Override

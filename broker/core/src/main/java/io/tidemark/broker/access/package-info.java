@@ -12,7 +12,7 @@
  *
  * <p>Most rules are built from {@link io.tidemark.broker.access.ClusterRight},
  * {@link io.tidemark.broker.access.RequiredRights} and {@link io.tidemark.broker.access.NamedResourcesRule}.
- * {@code AuditLog} logs refusals, and the permitted requests of handlers with an
+ * {@code AuditLog} records refusals, and the permitted requests of handlers with an
  * {@link io.tidemark.broker.api.AuditRule}.
  *
  * <p><b>Threads.</b> Rules are called on the shard of the connection, and complete a response on the thread that gives

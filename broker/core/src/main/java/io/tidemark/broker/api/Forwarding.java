@@ -2,10 +2,10 @@ package io.tidemark.broker.api;
 
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.audit.AuditActor;
-import io.tidemark.common.metadata.record.AuditEventsWritten;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
 import io.tidemark.common.task.Outcome;
+import io.tidemark.controller.call.AuditReport;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -33,8 +33,8 @@ public interface Forwarding {
         forward(key, version, body, AccessSettings.plain(client.principal()).toString(), timeoutMs, done);
     }
 
-    /** Tells the controller which queued events the audit topic has; {@code done} runs on any thread, also after a failure. */
-    default void confirmAuditEvents(AuditEventsWritten written, Runnable done) {
+    /** Sends a report about the audit trail once; {@code done} runs on any thread, also after a failure. */
+    default void reportAudit(AuditReport report, Runnable done) {
         done.run();
     }
 

@@ -23,7 +23,7 @@ class ApiVersionsApiTest {
                 (short) 3);
         assertThat(response.finalizedFeatures().find("metadata.version").maxVersionLevel())
                 .isEqualTo((short) 1);
-        assertThat(response.supportedFeatures().find("metadata.version").maxVersion()).isEqualTo((short) 4);
+        assertThat(response.supportedFeatures().find("metadata.version").maxVersion()).isEqualTo((short) 5);
         assertThat(response.finalizedFeaturesEpoch()).isEqualTo(image.endOffset());
         assertThat(ApiVersionsApi.withFeatures(new ApiVersionsResponseData(), image, (short) 2))
                 .isEqualTo(new ApiVersionsResponseData());

@@ -7,7 +7,6 @@ import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.Forwarding;
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.audit.AuditActor;
-import io.tidemark.common.metadata.record.AuditEventsWritten;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
@@ -16,6 +15,7 @@ import io.tidemark.common.task.Outcome;
 import io.tidemark.common.wire.BodyCodec;
 import io.tidemark.common.wire.MalformedFrame;
 import io.tidemark.common.wire.WireLimits;
+import io.tidemark.controller.call.AuditReport;
 import io.tidemark.controller.call.ForwardRequest;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -98,9 +98,9 @@ record ForwardingToController(Shard shard, CallSender client) implements Forward
     }
 
     @Override
-    public void confirmAuditEvents(AuditEventsWritten written, Runnable done) {
-        ForwardRequest request = ForwardRequest.newBuilder().setApiKey(NodeStatusApi.KEY).setOfAuditTrail(true)
-                .setBody(written.toByteString()).build();
+    public void reportAudit(AuditReport report, Runnable done) {
+        ForwardRequest request = ForwardRequest.newBuilder().setApiKey(NodeStatusApi.KEY).setAuditReport(report)
+                .build();
         shard.dispatch(() -> client.forward(request, AUDIT_TIMEOUT_MS, _ -> done.run()), done);
     }
 

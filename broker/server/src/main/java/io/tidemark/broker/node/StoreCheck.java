@@ -9,10 +9,10 @@ import io.tidemark.common.config.CordonConfig;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.key.DynamicConfigKeys;
 import io.tidemark.common.config.key.ListenerOverrides;
-import io.tidemark.common.metadata.record.AuditEventsWritten;
 import io.tidemark.common.status.DeletedTopicsRequest;
 import io.tidemark.common.status.DeletedTopicsResponse;
 import io.tidemark.common.task.Outcome;
+import io.tidemark.controller.call.AuditReport;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -88,8 +88,8 @@ final class StoreCheck implements Forwarding {
     }
 
     @Override
-    public void confirmAuditEvents(AuditEventsWritten written, Runnable done) {
-        controllers.confirmAuditEvents(written, done);
+    public void reportAudit(AuditReport report, Runnable done) {
+        controllers.reportAudit(report, done);
     }
 
     @Override

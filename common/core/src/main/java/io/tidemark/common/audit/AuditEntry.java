@@ -50,6 +50,11 @@ public record AuditEntry(Kind kind, AuditActor actor, String action, AuditResour
         return new AuditEntry(kind, actor, action, resource, Result.SUCCESS, "", Map.of(), Map.of(), Map.of(), 1);
     }
 
+    /** Returns the report of events that are missing, or with {@link Result#UNKNOWN} may be. */
+    public static AuditEntry loss(AuditResource origin, long count, Result outcome, String why) {
+        return of(Kind.LOSS, AuditActor.CLUSTER, "Audit", origin).withOutcome(outcome, why).withCount(count);
+    }
+
     public AuditEntry withOutcome(Result result, String why) {
         return new AuditEntry(kind, actor, action, resource, result, why, oldValues, newValues, details, count);
     }

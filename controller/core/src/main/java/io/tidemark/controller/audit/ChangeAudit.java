@@ -21,6 +21,7 @@ import io.tidemark.common.metadata.record.AuditEventsQueued;
 import io.tidemark.common.metadata.record.AuditEventsWritten;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.port.Clock;
+import io.tidemark.controller.call.AuditReport;
 import io.tidemark.controller.decision.BoundedBatch;
 import io.tidemark.controller.decision.Refusal;
 import java.nio.charset.StandardCharsets;
@@ -149,8 +150,23 @@ public final class ChangeAudit {
         return records.stream().mapToLong(each -> 1 + CodedOutputStream.computeMessageSizeNoTag(each)).sum();
     }
 
-    /** Returns the record that drops the events which the audit topic has; none if they are gone already. */
-    public static List<MetadataRecord> confirm(ClusterImage image, AuditEventsWritten written) {
+    /** Returns the records that follow from a broker's report. */
+    public List<MetadataRecord> onReport(ClusterImage image, AuditReport report) {
+        if (!KnownFeatures.hasAuditTrail(image))
+            return List.of();
+        return switch (report.getReportCase()) {
+            case WRITTEN -> drop(image, report.getWritten());
+            case UNWRITTEN -> queue(image, List.of(), Stream.of(AuditEntry.loss(
+                    AuditResource.broker(report.getUnwritten().getBrokerId()), report.getUnwritten().getCount(),
+                    Result.UNKNOWN, "The broker began to stop while the audit topic did not take these events.")),
+                    ChangeOrigin.CONTROLLER).records();
+            case REPORT_NOT_SET -> List.of();
+        };
+    }
+
+    private static List<MetadataRecord> drop(ClusterImage image, AuditReport.Written position) {
+        AuditEventsWritten written = AuditEventsWritten.newBuilder().setEpoch(position.getEpoch())
+                .setSequence(position.getSequence()).build();
         return image.audit().written(written).bytes() == image.audit().bytes() ? List.of()
                 : List.of(MetadataRecord.newBuilder().setAuditEventsWritten(written).build());
     }

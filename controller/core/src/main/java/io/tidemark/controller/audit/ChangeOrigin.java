@@ -14,7 +14,7 @@ public record ChangeOrigin(AuditActor actor, String action, boolean isRepair) {
     /** The controller's own decisions. */
     public static final ChangeOrigin CONTROLLER = new ChangeOrigin(AuditActor.CLUSTER, "Controller", true);
 
-    boolean isClient() {
+    public boolean isClient() {
         return !actor.address().isEmpty();
     }
 

@@ -1,9 +1,7 @@
 package io.tidemark.controller.audit;
 
 import io.tidemark.common.access.StandardAcl;
-import io.tidemark.common.audit.AuditActor;
 import io.tidemark.common.audit.AuditEntry;
-import io.tidemark.common.audit.AuditEntry.Kind;
 import io.tidemark.common.audit.AuditEntry.Result;
 import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.config.ConfigRedactor;
@@ -21,6 +19,8 @@ import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.MirrorChanged;
 import io.tidemark.common.metadata.record.MirroredTopicChanged;
 import io.tidemark.common.metadata.record.ScramCredentialChanged;
+import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.metadata.record.VoterAdded;
 import io.tidemark.common.metadata.text.MirrorEventFormatter;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -51,13 +51,13 @@ record MetadataChanges(ClusterDelta delta, ChangeOrigin origin) {
                     CONFIG_CHANGED, CLIENT_QUOTA_CHANGED, FEATURE_LEVEL_CHANGED, SCRAM_CREDENTIAL_CHANGED,
                     SCRAM_CREDENTIAL_REMOVED, ACL_ADDED, ACL_REMOVED, DELEGATION_TOKEN_CHANGED,
                     DELEGATION_TOKEN_REMOVED, MIRROR_CHANGED, MIRROR_REMOVED, MIRRORED_TOPIC_CHANGED,
-                    BROKER_REGISTERED, BROKER_UNREGISTERED ->
+                    BROKER_REGISTERED, BROKER_UNREGISTERED, VOTER_ADDED, VOTER_REMOVED ->
                 true;
             case PARTITION_CHANGED -> origin.isClient();
             case NO_OP, EPOCH_BARRIER, SNAPSHOT_HEADER, SNAPSHOT_FOOTER, CLUSTER_FORMED, BROKER_FENCED,
                     BROKER_UNFENCED, BROKER_IN_CONTROLLED_SHUTDOWN, BROKER_LOG_DIRECTORIES_CHANGED,
                     BROKER_ASYNC_TOPICS_CHANGED, TOPIC_HISTORY, KEPT_REPLICAS_SUSPECTED, MARKER_KEPT,
-                    PRODUCER_IDS_ALLOCATED, VOTER_ADDED, VOTER_REMOVED, MOVED_TOPIC_CHANGED, BACKUP_CHANGED,
+                    PRODUCER_IDS_ALLOCATED, MOVED_TOPIC_CHANGED, BACKUP_CHANGED,
                     AUDIT_EVENTS_QUEUED, AUDIT_EVENTS_WRITTEN, EVENT_NOT_SET ->
                 false;
         };
@@ -65,7 +65,7 @@ record MetadataChanges(ClusterDelta delta, ChangeOrigin origin) {
 
     Stream<AuditEntry> all() {
         return Stream.of(topics(), purges(), configs(), acls(), credentials(), tokens(), quotas(), features(),
-                mirrors(), interruptedBrokers()).flatMap(entries -> entries);
+                voters(), mirrors(), unregisteredBrokers(), interruptedBrokers()).flatMap(entries -> entries);
     }
 
     /** Returns the event with the properties that differ; none if all are equal. */
@@ -201,6 +201,20 @@ record MetadataChanges(ClusterDelta delta, ChangeOrigin origin) {
                 image -> Map.of("level", Integer.toString(image.features().level(name)))));
     }
 
+    private Stream<AuditEntry> voters() {
+        return Stream.of(delta.before(), delta.after()).flatMap(each -> each.quorum().voters().keySet().stream())
+                .distinct().flatMap(id -> compare(AuditResource.controller(id), image -> {
+                    VoterAdded voter = image.quorum().voters().get(id);
+                    return voter == null ? Map.of()
+                            : Map.of("directory.id", UuidValues.toUuid(voter.getDirectoryId()).toString());
+                }));
+    }
+
+    private Stream<AuditEntry> unregisteredBrokers() {
+        return delta.brokers().stream().sorted().filter(id -> delta.after().brokers().broker(id) == null)
+                .flatMap(id -> compare(AuditResource.broker(id), Map.of("registered", "true"), Map.of()));
+    }
+
     private Stream<AuditEntry> mirrors() {
         if (!delta.mirrorsChanged())
             return Stream.empty();
@@ -247,9 +261,8 @@ record MetadataChanges(ClusterDelta delta, ChangeOrigin origin) {
             BrokerImage after = delta.after().brokers().broker(id);
             return before != null && !before.isInControlledShutdown()
                     && (after == null || !after.incarnationId().equals(before.incarnationId()));
-        }).map(id -> AuditEntry.of(Kind.LOSS, AuditActor.CLUSTER, "Audit", AuditResource.broker(id))
-                .withOutcome(Result.UNKNOWN, "The broker did not stop in good order, so its last events may be"
-                        + " missing. No change of the metadata is among them.")
-                .withCount(0));
+        }).map(id -> AuditEntry.loss(AuditResource.broker(id), 0, Result.UNKNOWN,
+                "The broker did not stop in good order, so its last events may be missing. No change of the"
+                        + " metadata is among them."));
     }
 }

@@ -1,10 +1,8 @@
 package io.tidemark.controller.service;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.metadata.image.ClusterImage;
-import io.tidemark.common.metadata.record.AuditEventsWritten;
 import io.tidemark.common.mirror.MirrorResponse;
 import io.tidemark.common.status.NodeStatusApi;
 import io.tidemark.common.task.Outcome;
@@ -14,8 +12,8 @@ import io.tidemark.common.task.Outcome.Unknown;
 import io.tidemark.common.wire.MalformedFrame;
 import io.tidemark.controller.active.ControllerCommand;
 import io.tidemark.controller.active.QuorumController;
-import io.tidemark.controller.audit.ChangeAudit;
 import io.tidemark.controller.audit.ChangeOrigin;
+import io.tidemark.controller.call.AuditReport;
 import io.tidemark.controller.call.CallStatus;
 import io.tidemark.controller.call.CallerConnection;
 import io.tidemark.controller.call.ForwardRequest;
@@ -62,8 +60,8 @@ public final class ForwardService {
             Consumer<ForwardResponse> reply) {
         ForwardRequest request = RepeatPolicy.decode(received);
         if (request.getApiKey() == NodeStatusApi.KEY) {
-            if (request.getOfAuditTrail())
-                confirmAuditEvents(request.getBody(), reply);
+            if (request.hasAuditReport())
+                onAuditReport(request.getAuditReport(), reply);
             else if (request.getOfDeletedTopics())
                 changeDeletedTopic(request, reply);
             else
@@ -158,16 +156,11 @@ public final class ForwardService {
                         .accept(completed(outcome, (_, why) -> ForwardedDeletedTopicChange.refused(why))));
     }
 
-    private void confirmAuditEvents(ByteString body, Consumer<ForwardResponse> reply) {
-        try {
-            AuditEventsWritten written = AuditEventsWritten.parseFrom(body);
-            controller.<ForwardResponse>submit(
-                    (image, _) -> new ControllerResult<>(ChangeAudit.confirm(image, written),
-                            answered(ByteString.EMPTY)),
-                    outcome -> reply.accept(completed(outcome, (_, why) -> unreadable(why))));
-        } catch (InvalidProtocolBufferException e) {
-            reply.accept(unreadable("Failed to parse the progress of the audit trail: " + e.getMessage()));
-        }
+    private void onAuditReport(AuditReport report, Consumer<ForwardResponse> reply) {
+        controller.<ForwardResponse>submit(
+                (image, _) -> new ControllerResult<>(controller.audit().onReport(image, report),
+                        answered(ByteString.EMPTY)),
+                outcome -> reply.accept(completed(outcome, (_, why) -> unreadable(why))));
     }
 
     private void submitWithPolicies(ControllerCommand<ForwardResponse> command, ChangeOrigin origin,
@@ -199,9 +192,10 @@ public final class ForwardService {
         }
         Consumer<Outcome<ApiMessage>> done = outcome -> reply.accept(served(forwarded, outcome));
         Runnable change = () -> endpoint.onRequest(connection, forwarded.version(), body, done);
-        RequestOrigins.changedNode(body).filter(_ -> controller.audit().appliesTo(controller.newest()))
-                .ifPresentOrElse(node -> announce(node, RequestOrigins.of(request, forwarded.key()), change, done),
-                        change);
+        ChangeOrigin origin = RequestOrigins.of(request, forwarded.key());
+        RequestOrigins.changedNode(body)
+                .filter(_ -> origin.isClient() && controller.audit().appliesTo(controller.newest()))
+                .ifPresentOrElse(node -> announce(node, origin, change, done), change);
     }
 
     /** No one batch has the change of a node, so it begins only when an event about its request is committed. */

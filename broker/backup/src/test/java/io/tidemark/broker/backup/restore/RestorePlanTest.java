@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.backup.point.ModelledBackup;
 import io.tidemark.broker.backup.store.RestorePoint;
+import io.tidemark.common.audit.AuditTopic;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.Events;
 import io.tidemark.common.metadata.record.UuidValues;
@@ -54,6 +55,18 @@ class RestorePlanTest {
 
         assertThatThrownBy(() -> plan("orders|payments")).hasMessageContaining("another set of topics");
         assertThat(plan("orders").unfinished()).isEmpty();
+    }
+
+    @Test
+    void aSavedAuditTrailIsRestoredOnlyOnRequestAndUnderAnotherName() throws IOException {
+        RestoreArguments.Builder trail = RestoreArguments.newBuilder().setTopic(AuditTopic.NAME);
+
+        assertThat(new TopicChoice(RestoreArguments.getDefaultInstance()).takes(AuditTopic.NAME)).isFalse();
+        assertThatThrownBy(() -> new TopicChoice(trail.build()).nameHere(AuditTopic.NAME))
+                .hasMessageContaining("--as");
+        assertThat(new TopicChoice(trail.setNewName("old").build()).nameHere(AuditTopic.NAME)).isEqualTo("old");
+        assertThatThrownBy(() -> new TopicChoice(trail.setTopic("orders").setNewName(AuditTopic.NAME).build())
+                .nameHere("orders")).hasMessageContaining("not internal");
     }
 
     @Test

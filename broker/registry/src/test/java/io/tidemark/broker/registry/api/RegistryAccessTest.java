@@ -97,6 +97,18 @@ class RegistryAccessTest {
                 "DELETE /subjects/s permanently: [1]");
     }
 
+    @Test
+    void anAuditEventHasItsSubjectItsOutcomeAndTheReplacedSetting() {
+        registry.call("PUT /config/s", "{'compatibility':'NONE'}");
+        registry.call("PUT /config/s", "{'compatibility':'FULL'}");
+        registry.call("DELETE /subjects/missing");
+
+        assertThat(registry.events)
+                .map(each -> each.resource() + " " + each.outcome() + " " + each.oldValues() + each.newValues())
+                .containsExactly("subject/s SUCCESS {}{compatibility=NONE}",
+                        "subject/s SUCCESS {compatibility=NONE}{compatibility=FULL}", "subject/missing FAILURE {}{}");
+    }
+
     private void grant(String... rights) {
         registry.rights = right -> List.of(rights).contains(right.toString());
     }

@@ -45,7 +45,7 @@ class UpgradeIT {
     private static final int KILLED = 2;
 
     /** This build's highest level of {@code metadata.version}. */
-    private static final int LEVEL = 4;
+    private static final int LEVEL = 5;
 
     /** The earlier release must keep this config of a topic, though it does not show it. */
     private static final String NEW_KEY = "retention.from.arrival.enable";

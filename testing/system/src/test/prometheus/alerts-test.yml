@@ -392,6 +392,25 @@ tests:
           - labels: '{alertname="TidemarkSchedulesHeld", topic="stuck"}'
             value: 1
 
+  # The audit trail is stalled if events wait and none is written, but not after a failover.
+  - interval: 30s
+    input_series:
+      - series: 'tidemark_audit_events_written_total{job="tidemark", instance="a"}'
+        values: 0+1x20 20x20
+      - series: 'tidemark_audit_metadata_backlog_bytes{job="tidemark", instance="a"}'
+        values: 500x40
+      - series: 'tidemark_audit_write_failures_total{job="tidemark", instance="a"}'
+        values: 0 0 3x38
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="TidemarkAuditTrailStalled", alertstate="firing"})
+        eval_time: 9m
+        exp_samples: []
+      - expr: count(ALERTS{alertname="TidemarkAuditTrailStalled", alertstate="firing"})
+        eval_time: 19m
+        exp_samples:
+          - labels: '{}'
+            value: 1
+
   # A backup is late after two intervals and ten minutes, and never without a schedule.
   - interval: 4m
     input_series:

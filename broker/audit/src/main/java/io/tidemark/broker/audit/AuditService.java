@@ -135,10 +135,7 @@ public final class AuditService implements BrokerService {
 
     @Override
     public List<MetricSource> metrics() {
-        return List.of(page -> {
-            if (writers != null)
-                addTo(page);
-        });
+        return List.of(this::addTo);
     }
 
     private void addTo(MetricPage page) {

@@ -53,7 +53,7 @@ record AuditedTopics(Map<Object, AuditResource> read, Map<Object, AuditResource>
     }
 
     private static List<String> operations(ClusterImage image, String topic) {
-        String text = image.configs().of(ConfigResource.topic(topic)).value(TopicKeys.AUDIT_OPERATIONS.name());
-        return text == null ? List.of() : Stream.of(text.split(",")).map(String::strip).toList();
+        return TopicKeys.AUDIT_OPERATIONS.valueIn(image.configs().of(ConfigResource.topic(topic))::value)
+                .orElse(List.of());
     }
 }

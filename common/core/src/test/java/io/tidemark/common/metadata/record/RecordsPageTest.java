@@ -47,7 +47,7 @@ class RecordsPageTest {
     private static void assertLevel(String section, RecordsPage.Field field) {
         if (field.comment().contains("Never written."))
             return;
-        assertThat(field.comment()).as(field.name()).containsPattern("Since [1-4]\\.");
+        assertThat(field.comment()).as(field.name()).containsPattern("Since [1-5]\\.");
         String start = "- %s `%s`".formatted(field.number(), field.name());
         String line = section.lines().filter(each -> each.startsWith(start)).findFirst().orElseThrow();
         String ofMessage = section.substring(0, section.indexOf("\n- "));

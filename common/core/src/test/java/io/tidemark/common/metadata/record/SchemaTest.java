@@ -50,7 +50,9 @@ class SchemaTest {
             71 mirror_removed
             72 mirrored_topic_changed
             73 moved_topic_changed
-            80 backup_changed""";
+            80 backup_changed
+            90 audit_events_queued
+            91 audit_events_written""";
 
     @Test
     void theNumberOfAKindStaysForEver() {

@@ -52,7 +52,7 @@ public final class AuditRecorder implements ClientAudit {
     private final FloodSummary doubtful = new FloodSummary(each -> add(changes, each));
     private final Set<Access> remembered = ConcurrentHashMap.newKeySet();
     private final AtomicLong lost = new AtomicLong();
-    private volatile long reportedLost;
+    private final AtomicLong reportedLost = new AtomicLong();
     private volatile String clusterId = "";
     private volatile AuditedTopics topics = AuditedTopics.NONE;
 
@@ -156,11 +156,11 @@ public final class AuditRecorder implements ClientAudit {
         long count = unreportedLosses();
         if (count > 0 && changes.offer(json(AuditEntry.loss(AuditResource.broker(nodeId), count, Result.FAILURE,
                 "The broker had no room for further events."))))
-            reportedLost += count;
+            reportedLost.addAndGet(count);
     }
 
     private long unreportedLosses() {
-        return lost.get() - reportedLost;
+        return lost.get() - reportedLost.get();
     }
 
     List<EventQueue> queues() {

@@ -28,7 +28,7 @@ public record AuditDraft(AuditEntry entry, boolean isInMetadata) {
     public static final String SUMMARY = "summary";
     private static final AuditActor NOBODY = new AuditActor("", "");
 
-    /** @param summary says what the request asks for, without secrets */
+    /** Returns a success, whose summary says what the request asks for, without secrets. */
     public static AuditDraft of(Kind kind, AuditResource resource, String summary) {
         return new AuditDraft(AuditEntry.of(kind, NOBODY, "", resource).withDetails(Map.of(SUMMARY, summary)),
                 false);

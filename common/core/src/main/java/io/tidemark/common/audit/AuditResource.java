@@ -37,11 +37,15 @@ public record AuditResource(String type, String name) {
         return new AuditResource("feature", name);
     }
 
+    public static AuditResource clientMetrics(String subscription) {
+        return new AuditResource("client-metrics", subscription);
+    }
+
     public static AuditResource mirror(String name) {
         return new AuditResource("mirror", name);
     }
 
-    /** @param entity such as {@code client-id loader, user ann} */
+    /** Returns the quotas of an entity, such as {@code client-id loader, user ann}. */
     public static AuditResource quota(String entity) {
         return new AuditResource("quota", entity);
     }
@@ -52,7 +56,7 @@ public record AuditResource(String type, String name) {
             case TOPIC -> topic(name);
             case GROUP -> group(name);
             case BROKER, BROKER_LOGGER -> name.isEmpty() ? CLUSTER : new AuditResource("broker", name);
-            case CLIENT_METRICS -> new AuditResource("client-metrics", name);
+            case CLIENT_METRICS -> clientMetrics(name);
             case UNKNOWN -> CLUSTER;
         };
     }

@@ -31,7 +31,6 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
@@ -132,17 +131,17 @@ record MetadataChanges(ClusterDelta delta, ChangeOrigin origin) {
                 .filter(each -> each.type() != ConfigResourceType.TOPIC
                         || (delta.before().topics().topic(each.name()) != null
                                 && delta.after().topics().topic(each.name()) != null))
-                .flatMap(each -> compare(AuditResource.of(type(each), each.name()),
+                .flatMap(each -> compare(resource(each),
                         image -> image.configs().of(each).values()));
     }
 
-    private static Type type(ConfigResource resource) {
+    private static AuditResource resource(ConfigResource resource) {
         return switch (resource.type()) {
-            case TOPIC -> Type.TOPIC;
-            case BROKER, CLUSTER_DEFAULT -> Type.BROKER;
-            case GROUP -> Type.GROUP;
-            case CLIENT_METRICS -> Type.CLIENT_METRICS;
-            case CONFIG_RESOURCE_TYPE_UNSPECIFIED, UNRECOGNIZED -> Type.UNKNOWN;
+            case TOPIC -> AuditResource.topic(resource.name());
+            case BROKER -> new AuditResource("broker", resource.name());
+            case GROUP -> AuditResource.group(resource.name());
+            case CLIENT_METRICS -> AuditResource.clientMetrics(resource.name());
+            case CLUSTER_DEFAULT, CONFIG_RESOURCE_TYPE_UNSPECIFIED, UNRECOGNIZED -> AuditResource.CLUSTER;
         };
     }
 

@@ -14,7 +14,7 @@ public interface ClientAudit extends AuditSink {
     String KAFKA_LOGIN = "Login";
     String HTTP_LOGIN = "HttpLogin";
 
-    /** @param action {@link #KAFKA_LOGIN} or {@link #HTTP_LOGIN} */
+    /** Records a login, whose action is {@link #KAFKA_LOGIN} or {@link #HTTP_LOGIN}. */
     default void onLogin(KafkaPrincipal principal, InetAddress address, String action) {}
 
     default void onFailedLogin(Objection objection, InetAddress address, String action) {}

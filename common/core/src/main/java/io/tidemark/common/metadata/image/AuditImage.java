@@ -77,7 +77,7 @@ public record AuditImage(PVector<AuditEventsQueued> queued, long nextSequence, l
     }
 
     private static long size(AuditEventsQueued event) {
-        return OVERHEAD_BYTES + event.getEvents().size();
+        return (long) OVERHEAD_BYTES + event.getEvents().size();
     }
 
     /** Returns the records of a snapshot. The last one only keeps the sequence. */

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes the events of a node: writes those about refusals and changes to its log, and passes all on to the audit trail.
- * The same refusal is logged once per {@value #REPEAT_S} s, with the number of times that it occurred meanwhile. Safe on
- * any thread.
+ * The same refusal is logged once per {@value #REPEAT_S} s, with the number of times that it occurred meanwhile. Safe
+ * on any thread.
  */
 public final class AuditLog {
     /** A logger of its own, so that an operator can send it elsewhere. */

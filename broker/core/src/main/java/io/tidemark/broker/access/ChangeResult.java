@@ -79,7 +79,8 @@ final class ChangeResult {
         if (response.errorCode() != Errors.NONE.code())
             return ofToken("", response.errorCode(), "a token of "
                     + (request.ownerPrincipalName() == null ? "its own" : request.ownerPrincipalName()));
-        return ofToken(response.tokenId(), response.errorCode(), "token %s of %s:%s, renewers %s, expires %s".formatted(response.tokenId(),
+        return ofToken(response.tokenId(), response.errorCode(),
+                "token %s of %s:%s, renewers %s, expires %s".formatted(response.tokenId(),
                 response.principalType(), response.principalName(),
                 request.renewers().stream().map(each -> each.principalType() + ":" + each.principalName())
                         .toList(),

@@ -47,7 +47,8 @@ public record TopicReaders(Set<Grantee> allowed, Set<Grantee> denied) {
 
     static TopicReaders of(String topic, Collection<AclAdded> acls, boolean allowsWithoutAcl) {
         List<AclAdded> matching = acls.stream().filter(each -> matches(each, topic)).toList();
-        return matching.isEmpty() && allowsWithoutAcl && !AuditTopic.is(topic) ? new TopicReaders(Set.of(EVERYBODY), Set.of())
+        return matching.isEmpty() && allowsWithoutAcl && !AuditTopic.is(topic)
+                ? new TopicReaders(Set.of(EVERYBODY), Set.of())
                 : new TopicReaders(grantees(matching, AclPermissionType.ALLOW),
                         grantees(matching, AclPermissionType.DENY));
     }

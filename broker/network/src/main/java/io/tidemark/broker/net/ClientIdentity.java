@@ -58,7 +58,7 @@ public final class ClientIdentity implements ConnectionActivity.ClientFacts {
         return isBroker;
     }
 
-    /** Whether a broker uses the connection for itself. A super user could pose as one only on the brokers' listener. */
+    /** Whether a broker uses the connection for itself. A super user can pose as one only on their listener. */
     @Override
     public boolean isBrokerOn(String interBrokerListener) {
         return isBroker && !isDelegated() && listenerName.equals(interBrokerListener);

@@ -168,7 +168,8 @@ final class EarlyPurges {
         }
         KeptTopic topic = topics.next();
         broker.forwarding().changeDeletedTopic(DeletedTopicsRequest.newBuilder().setTopic(topic.name())
-                .setTopicId(UuidValues.of(topic.id())).setPurgeBecause(reason).build(), AuditActor.CLUSTER, response -> {
+                .setTopicId(UuidValues.of(topic.id())).setPurgeBecause(reason).build(),
+                AuditActor.CLUSTER, response -> {
                     if (response.getError().isEmpty()) {
                         purges.increment();
                         purge(topics, reason, left);

@@ -2,6 +2,7 @@ package io.tidemark.controller.decision.mirror;
 
 import static io.tidemark.controller.decision.mirror.MirrorBatch.invalid;
 
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.key.TopicKeys;
 import io.tidemark.common.id.Era;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -38,7 +39,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +71,7 @@ record TopicTransitions(MirrorBatch batch, String mirror) {
                     ? Optional.empty()
                     : invalid("The mirror " + was.getMirror() + " already copies " + topic.name()
                             + ": promote it first.");
-        if (Topic.isInternal(topic.name()) || configs.of(topic).get(TopicKeys.REMOTE_STORAGE_ENABLE))
+        if (InternalTopics.isInternal(topic.name()) || configs.of(topic).get(TopicKeys.REMOTE_STORAGE_ENABLE))
             return invalid("The topic " + topic.name()
                     + " is internal or has remote storage, and cannot become a copy: leave it out.");
         int era = wanted.getEra();

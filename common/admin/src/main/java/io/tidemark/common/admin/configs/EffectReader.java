@@ -28,7 +28,6 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
-import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
@@ -53,25 +52,23 @@ final class EffectReader {
     /** A smaller number of milliseconds or bytes was probably meant as days, hours or gigabytes. */
     private static final long MIN_ROUTINE_LIMIT = 1_000;
 
+    private final EffectInputs inputs;
     private final ClusterClient cluster;
     private final ConfigResource resource;
     private final Map<String, String> set;
     private final Collection<String> unset;
-    private final long nowMs;
     private final List<ConfigKey<?>> changedKeys;
     private final Set<Transition> transitions = new LinkedHashSet<>();
     private final Set<Consequence> consequences = new LinkedHashSet<>();
     /** The names of the topics to which each reduction applies. */
     private final Map<Reduction, Set<String>> reduced = new LinkedHashMap<>();
 
-    EffectReader(ClusterClient cluster, ConfigResource resource, Map<String, String> set,
-            Collection<String> unset,
-            long nowMs) {
-        this.cluster = cluster;
+    EffectReader(EffectInputs inputs, ConfigResource resource, Map<String, String> set, Collection<String> unset) {
+        this.inputs = inputs;
+        cluster = inputs.cluster();
         this.resource = resource;
         this.set = set;
         this.unset = unset;
-        this.nowMs = nowMs;
         List<ConfigKey<?>> keys = isOfTopic() ? Reduction.TOPIC_KEYS
                 : resource.type() == ConfigResource.Type.BROKER ? BROKER_KEYS : List.of();
         changedKeys = keys.stream()
@@ -96,6 +93,7 @@ final class EffectReader {
         } catch (CommandException e) {
             if (Thread.currentThread().isInterrupted())
                 throw e;
+            inputs.noteFailure(e);
             // The change may be urgent, and a user who confirms it needs no forecast.
             consequences.add(
                     new Consequence("may delete records, which cannot be counted (" + e.getMessage() + ")",
@@ -114,7 +112,7 @@ final class EffectReader {
     // ---- settings
 
     private void compareTopic() throws CommandException {
-        SettingLayers described = layers(resource);
+        SettingLayers described = inputs.layers(resource);
         SettingLayers before = unset.isEmpty() && !described.get(TopicKeys.REMOTE_STORAGE_ENABLE) ? described
                 : withBrokerKeys(described);
         SettingLayers after = before.with(ConfigSource.DYNAMIC_TOPIC_CONFIG, set, unset);
@@ -128,7 +126,7 @@ final class EffectReader {
     private SettingLayers withBrokerKeys(SettingLayers topic) throws CommandException {
         Map<String, Map<ConfigSource, String>> all = new HashMap<>();
         try {
-            for (Node broker : cluster.brokers().stream().limit(1).toList())
+            for (Node broker : inputs.brokers().stream().limit(1).toList())
                 all.putAll(layers(broker).byKey());
         } catch (CommandException e) {
             if (!(e.getCause() instanceof AuthorizationException))
@@ -143,7 +141,7 @@ final class EffectReader {
         ConfigSource level = resource.isDefault() ? ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG
                 : ConfigSource.DYNAMIC_BROKER_CONFIG;
         Map<Node, BrokerChange> changes = new LinkedHashMap<>();
-        for (Node broker : cluster.brokers()) {
+        for (Node broker : inputs.brokers()) {
             if (resource.isDefault() || resource.name().equals(broker.idString())) {
                 SettingLayers before = layers(broker);
                 changes.put(broker, new BrokerChange(before, before.with(level, set, unset)));
@@ -165,7 +163,7 @@ final class EffectReader {
         Set<String> visible = cluster.topicNames(false);
         for (List<String> names : visible.stream().sorted().gather(Gatherers.windowFixed(TOPICS_PER_REQUEST))
                 .toList()) {
-            Map<ConfigResource, KafkaFuture<Config>> configs = describe(
+            Map<ConfigResource, KafkaFuture<Config>> configs = inputs.describe(
                     names.stream().map(each -> new ConfigResource(ConfigResource.Type.TOPIC, each)).toList());
             for (TopicDescription topic : cluster.existingTopics(names, null).values())
                 cluster.awaitUnless(UnknownTopicOrPartitionException.class,
@@ -202,16 +200,7 @@ final class EffectReader {
     }
 
     private SettingLayers layers(Node broker) throws CommandException {
-        return layers(new ConfigResource(ConfigResource.Type.BROKER, broker.idString()));
-    }
-
-    private SettingLayers layers(ConfigResource of) throws CommandException {
-        return SettingLayers.of(cluster.await(Objects.requireNonNull(describe(List.of(of)).get(of))));
-    }
-
-    private Map<ConfigResource, KafkaFuture<Config>> describe(List<ConfigResource> resources) {
-        return cluster.admin().describeConfigs(resources, new DescribeConfigsOptions().includeSynonyms(true))
-                .values();
+        return inputs.layers(new ConfigResource(ConfigResource.Type.BROKER, broker.idString()));
     }
 
     private void noteTransitions(SettingLayers before, SettingLayers after) {
@@ -244,7 +233,7 @@ final class EffectReader {
         List<DeletedTopicSummary> kept = DeletedTopicsClient.open(cluster).all();
         List<String> purged = new ArrayList<>();
         for (int i = 0; i < kept.size(); i++) {
-            long ageMs = nowMs - kept.get(i).deletedAtMs();
+            long ageMs = inputs.nowMs() - kept.get(i).deletedAtMs();
             int rank = kept.size() - i;
             if (stricter.stream().anyMatch(each -> ageMs + RecordCounter.HORIZON_MS >= each.get(age)
                     || rank > each.get(count)))
@@ -255,8 +244,7 @@ final class EffectReader {
     }
 
     private Consequence measure(Reduction reduction, Set<String> names) throws CommandException {
-        RecordCounter counter = new RecordCounter(cluster, cluster.existingTopics(names, null).values(),
-                nowMs);
+        RecordCounter counter = inputs.counter(names);
         return switch (reduction) {
             case Reduction.Expiry(long ms, long bytes) ->
                 say("deletes %s", counter.beyond(ms, bytes, false), true, "deletes no records yet");

@@ -3,6 +3,7 @@ package io.tidemark.common.admin.configs;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -40,7 +41,19 @@ public record SettingsEffect(List<Transition> transitions, List<Consequence> con
      */
     public static SettingsEffect of(ClusterClient cluster, ConfigResource resource, Map<String, String> set,
             Collection<String> unset, long nowMs) throws CommandException {
-        return new EffectReader(cluster, resource, set, unset, nowMs).read();
+        List<String> topics = resource.type() == ConfigResource.Type.TOPIC ? List.of(resource.name()) : List.of();
+        return new EffectReader(new EffectInputs(cluster, topics, nowMs), resource, set, unset).read();
+    }
+
+    /** Works out the effect of the same change on each of some topics, with as few requests as for one. */
+    public static Map<String, SettingsEffect> ofTopics(ClusterClient cluster, List<String> topics,
+            Map<String, String> set, Collection<String> unset, long nowMs) throws CommandException {
+        EffectInputs inputs = new EffectInputs(cluster, topics, nowMs);
+        Map<String, SettingsEffect> effects = new HashMap<>();
+        for (String topic : topics)
+            effects.put(topic,
+                    new EffectReader(inputs, new ConfigResource(ConfigResource.Type.TOPIC, topic), set, unset).read());
+        return effects;
     }
 
     /** Returns whether less is kept from now on, even if nothing is deleted yet. */

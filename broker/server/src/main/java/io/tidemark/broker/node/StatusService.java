@@ -8,6 +8,7 @@ import io.tidemark.broker.service.BrokerService;
 import io.tidemark.broker.status.ClusterStatus;
 import io.tidemark.broker.status.HiddenTopicCounter;
 import io.tidemark.broker.status.InitialCatchUp;
+import io.tidemark.broker.status.LoginOperations;
 import io.tidemark.broker.status.Readiness;
 import io.tidemark.broker.status.TierStatuses;
 import io.tidemark.common.config.NodeConfig;
@@ -103,6 +104,8 @@ final class StatusService implements BrokerService {
         List<NodeOperation<?>> operations = new ArrayList<>(List.of(
                 new RequestedScrubs(context.metadataShard(), clock, replicas.host()).operation(),
                 HiddenTopicCounter.operation(),
+                LoginOperations.describeCaller(context.config()),
+                LoginOperations.checkCredentials(() -> context.images().get().access()),
                 NodeOperation.ofTopics(NodeStatusRequest::getIncludeCluster,
                         call -> cluster.describe(call.arguments(), call::complete, call::closeConnection)),
                 NodeOperation.ofTopics(request -> request.getIncludeCluster() || request.hasScrub(),

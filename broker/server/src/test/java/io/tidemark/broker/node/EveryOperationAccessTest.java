@@ -31,6 +31,8 @@ import io.tidemark.common.status.CallPart;
 import io.tidemark.common.status.CallRequest;
 import io.tidemark.common.status.ClientsPart;
 import io.tidemark.common.status.ClientsRequest;
+import io.tidemark.common.status.CredentialCheckRequest;
+import io.tidemark.common.status.CredentialCheckResult;
 import io.tidemark.common.status.DamagedReplica;
 import io.tidemark.common.status.Delegation;
 import io.tidemark.common.status.DeletedTopicsPart;
@@ -230,6 +232,17 @@ class EveryOperationAccessTest {
                 NodeCall.COUNT_HIDDEN_TOPICS.request(HiddenTopicsRequest.getDefaultInstance()),
                 rights);
         return NodeCall.COUNT_HIDDEN_TOPICS.resultIn(response.get(CallPart.class)).orElseThrow().getTopics();
+    }
+
+    @Test
+    void comparingPasswordsNeedsTheRightToSetThem() {
+        given(NodeCall.response(CredentialCheckResult.getDefaultInstance()).toBuilder());
+        NodeStatusRequest request = NodeCall.CHECK_CREDENTIALS.request(CredentialCheckRequest.getDefaultInstance());
+
+        assertThat(ask(request, DESCRIBE).node().getMissingRight()).endsWith("may not Alter the cluster");
+        assertThat(handled).isEmpty();
+        ask(request, AccessRight.onCluster(AclOperation.ALTER));
+        assertThat(handled).hasSize(1);
     }
 
     @Test

@@ -4,6 +4,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.tidemark.common.status.CallerRequest;
+import io.tidemark.common.status.CallerResult;
+import io.tidemark.common.status.CredentialCheckRequest;
+import io.tidemark.common.status.CredentialCheckResult;
 import java.util.Optional;
 
 /**
@@ -26,6 +30,14 @@ public record NodeCall<Q extends Message, R extends Message>(String name, Parser
     /** Counts the topics that the client may not describe. */
     public static final NodeCall<HiddenTopicsRequest, HiddenTopicCounts> COUNT_HIDDEN_TOPICS = new NodeCall<>(
             "count-hidden-topics", HiddenTopicsRequest.parser(), HiddenTopicCounts.parser());
+
+    /** Tells a client its own principal. */
+    public static final NodeCall<CallerRequest, CallerResult> DESCRIBE_CALLER = new NodeCall<>("describe-caller",
+            CallerRequest.parser(), CallerResult.parser());
+
+    /** Compares the keys of passwords with SCRAM credentials. */
+    public static final NodeCall<CredentialCheckRequest, CredentialCheckResult> CHECK_CREDENTIALS = new NodeCall<>(
+            "check-credentials", CredentialCheckRequest.parser(), CredentialCheckResult.parser());
 
     public NodeStatusRequest request(Q value) {
         return NodeStatusRequest.newBuilder()

@@ -38,6 +38,9 @@ public final class NodeStatusApi {
     /** The maximum number of topics whose deletion a broker forecasts; their ids fit into one request. */
     public static final int MAX_OUTLOOK_TOPICS = 2_000;
 
+    /** The most SCRAM credentials that one call compares. */
+    public static final int MAX_CHECKED_CREDENTIALS = 100;
+
     /** The maximum number of partitions in a response. */
     public static final int MAX_PARTITIONS = 1_000;
 

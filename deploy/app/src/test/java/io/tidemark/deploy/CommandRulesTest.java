@@ -36,6 +36,7 @@ class CommandRulesTest {
             "tidemark quickstart", "a demonstration for people", //
             "tidemark groups export", "its output is always JSON", //
             "tidemark schemas export", "its output is always JSON", //
+            "tidemark export", "its output is always YAML", //
             "tidemark completion", "prints a script", //
             "tidemark names", "prints words for that script", //
             "tidemark verify client", "runs until it is stopped, and writes a history", //

@@ -2,9 +2,9 @@ package io.tidemark.cli.acls;
 
 import io.tidemark.cli.Converters;
 import io.tidemark.common.access.AclNames;
-import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.access.AclList;
+import io.tidemark.common.admin.access.ClientRole;
 import io.tidemark.common.admin.access.NewAcls;
 import io.tidemark.common.admin.access.UserNames;
 import java.util.ArrayList;
@@ -129,17 +129,12 @@ final class AclSelection {
     /** The same, and there must be some, all of which exist for that type. */
     private Set<AclOperation> supportedOperations(ResourceType type) {
         Set<AclOperation> all = operations(type);
-        Set<AclOperation> supported = ApiOperations.supportedBy(type);
-        String name = AclNames.of(type);
         if (all.isEmpty())
-            throw usageError("This client role needs no permission on a " + name);
-        for (AclOperation each : all) {
-            if (each != AclOperation.ALL && !supported.contains(each))
-                throw usageError("%s is not a valid operation on a %s; valid operations: %s".formatted(
-                        AclNames.of(each),
-                        name,
-                        supported.stream().map(AclNames::of).collect(Collectors.joining(", "))));
-        }
+            throw usageError("This client role needs no permission on a " + AclNames.of(type));
+        for (AclOperation each : all)
+            NewAcls.operationProblem(type, each).ifPresent(problem -> {
+                throw usageError(problem);
+            });
         return all;
     }
 

@@ -24,9 +24,17 @@ public final class RegistryOption {
     /** Creates a client with the settings of the cluster's clients; it connects at its first request. */
     public RegistryClient open(ConnectionOptions cluster) throws CommandException {
         RegistryProperties properties = RegistryProperties.of(cluster.settings(Map.of()));
-        // The variable may be meant for another cluster, which must not get a profile's credentials.
-        String variable = cluster.profileFile().isPresent() ? null : System.getenv(VARIABLE);
-        return new RegistryClient(new RegistryTransport(properties.addresses(urls, variable),
+        return new RegistryClient(new RegistryTransport(properties.addresses(urls, variable(cluster)),
                 properties, "--registry", "--command-config"));
+    }
+
+    /** Returns whether this option, the settings or the variable name a registry. */
+    public boolean isNamed(ConnectionOptions cluster) throws CommandException {
+        return RegistryProperties.of(cluster.settings(Map.of())).namedAddresses(urls, variable(cluster)).isPresent();
+    }
+
+    /** The variable may be meant for another cluster, which must not get a profile's credentials. */
+    private static @Nullable String variable(ConnectionOptions cluster) throws CommandException {
+        return cluster.profileFile().isPresent() ? null : System.getenv(VARIABLE);
     }
 }

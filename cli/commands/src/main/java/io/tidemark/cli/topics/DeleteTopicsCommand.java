@@ -6,11 +6,9 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.DeletedTopicsClient;
 import io.tidemark.common.admin.cluster.DeletionForecast;
-import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.MissingTopic;
-import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.cluster.StoredRecords;
 import io.tidemark.common.admin.schedules.StrandedSchedules;
-import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.id.RegistryTopic;
 import io.tidemark.common.system.SystemClock;
 import java.util.ArrayList;
@@ -20,10 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -112,9 +108,7 @@ final class DeleteTopicsCommand extends ConnectingCommand {
     private CommandException unconfirmed(ClusterClient clusterClient, Collection<TopicDescription> topics,
             DeletionForecast forecast, List<String> ofSchedules)
             throws CommandException {
-        List<TopicPartition> partitions = topics.stream().flatMap(each -> TopicPartitions.of(each).stream())
-                .toList();
-        String records = records(clusterClient, partitions);
+        String records = StoredRecords.read(clusterClient, topics).in(topics);
         return new CommandException(
                 "Nothing was deleted: '%s' would be deleted %s, with %s; add --yes to confirm. %s".formatted(
                         String.join("', '", names), purges ? "permanently" : forecast.manner(),
@@ -123,18 +117,5 @@ final class DeleteTopicsCommand extends ConnectingCommand {
 
     private String consequence() {
         return names.contains(RegistryTopic.NAME) ? ", and the schema registry would lose all schemas" : "";
-    }
-
-    /** The number of offsets in the logs; compacted logs have fewer records. */
-    private static String records(ClusterClient clusterClient, List<TopicPartition> partitions)
-            throws CommandException {
-        LogOffsets offsets = new LogOffsets(clusterClient);
-        Map<TopicPartition, Long> starts = offsets.available(partitions, OffsetSpec.earliest()).offsets();
-        Map<TopicPartition, Long> ends = offsets.available(starts.keySet(), OffsetSpec.latest()).offsets();
-        long records = ends.entrySet().stream()
-                .mapToLong(end -> end.getValue() - Objects.requireNonNull(starts.get(end.getKey()))).sum();
-        long unavailable = partitions.stream().distinct().count() - ends.size();
-        return ConsoleText.count(records, "record") + (unavailable == 0 ? ""
-                : " and those of " + ConsoleText.count(unavailable, "unavailable partition"));
     }
 }

@@ -2,16 +2,11 @@ package io.tidemark.cli.users;
 
 import io.tidemark.cli.Terminal;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.Passwords;
 import io.tidemark.common.admin.access.UserCredentials;
 import io.tidemark.common.admin.text.TextFile;
-import io.tidemark.common.text.TextEncoding;
-import java.io.BufferedReader;
 import java.io.Console;
-import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
@@ -25,9 +20,6 @@ import picocli.CommandLine.Option;
  * input, or a generator.
  */
 final class PasswordOptions {
-    /** The longest line that is read as a password. */
-    private static final int MAX_CHARS = 1_024;
-
     @ArgGroup
     private @Nullable Source source;
 
@@ -47,12 +39,7 @@ final class PasswordOptions {
         Path file = source == null ? null : source.file;
         if (file == null && Terminal.isIn())
             return prompt(System.console());
-        Path input = file == null ? TextFile.STDIN : file;
-        try (Reader reader = new InputStreamReader(TextFile.open(input), StandardCharsets.UTF_8)) {
-            return firstLine(reader);
-        } catch (IOException e) {
-            throw TextFile.failure(input, e);
-        }
+        return Passwords.read(file == null ? TextFile.STDIN : file);
     }
 
     /** Sets a user's password. Shows a generated one, unless the cluster has refused it. */
@@ -77,27 +64,6 @@ final class PasswordOptions {
     void show(String password, PrintWriter out) {
         if (isGenerated())
             out.println("Password: " + password);
-    }
-
-    /** Returns the first line, which must be a password. */
-    static String firstLine(Reader reader) throws IOException, CommandException {
-        char[] start = new char[MAX_CHARS + 2];
-        int length = 0;
-        BufferedReader buffered = new BufferedReader(reader, start.length);
-        for (int next = buffered.read(); next >= 0 && next != '\n'
-                && length < start.length; next = buffered.read())
-            start[length++] = (char) next;
-        if (length > 0 && start[length - 1] == '\r')
-            length--;
-        if (length == 0 || length > MAX_CHARS)
-            throw new CommandException(length == 0 ? "The password is empty"
-                    : "The password is longer than " + MAX_CHARS + " characters");
-        String password = new String(start, 0, length);
-        if (password.indexOf(0) >= 0)
-            throw new CommandException("The password " + TextEncoding.ZERO_BYTES);
-        if (password.indexOf(TextEncoding.MALFORMED) >= 0)
-            throw new CommandException("The password is not in UTF-8; " + TextFile.CONVERT);
-        return password;
     }
 
     private static String prompt(@Nullable Console console) throws CommandException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.Passwords;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -59,9 +60,9 @@ class PasswordOptionsTest {
 
     @Test
     void anEmptyOrEndlessPasswordIsRefused() {
-        assertThatThrownBy(() -> PasswordOptions.firstLine(new StringReader("\nsecret")))
+        assertThatThrownBy(() -> Passwords.firstLine(new StringReader("\nsecret")))
                 .isInstanceOf(CommandException.class).hasMessage("The password is empty");
-        assertThatThrownBy(() -> PasswordOptions.firstLine(new StringReader("x".repeat(100_000))))
+        assertThatThrownBy(() -> Passwords.firstLine(new StringReader("x".repeat(100_000))))
                 .isInstanceOf(CommandException.class).hasMessageContaining("longer than 1024");
     }
 }

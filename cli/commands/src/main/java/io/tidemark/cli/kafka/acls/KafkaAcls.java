@@ -2,13 +2,13 @@ package io.tidemark.cli.kafka.acls;
 
 import io.tidemark.cli.Converters;
 import io.tidemark.cli.OptionHints;
-import io.tidemark.cli.acls.ClientRole;
 import io.tidemark.cli.cluster.ConnectingCommand;
 import io.tidemark.cli.kafka.ControllerOption;
 import io.tidemark.cli.kafka.OptionRules;
 import io.tidemark.cli.kafka.RemovedOptions;
 import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.access.ClientRole;
 import io.tidemark.common.admin.access.NewAcls;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.text.ConsoleText;

@@ -1,6 +1,8 @@
 package io.tidemark.common.admin.access;
 
+import io.tidemark.common.access.AclNames;
 import io.tidemark.common.access.AclValidation;
+import io.tidemark.common.access.ApiOperations;
 import io.tidemark.common.access.StandardAcl;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
@@ -8,11 +10,15 @@ import io.tidemark.common.text.Blanks;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.requests.CreateAclsRequest;
 import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Checks ACLs before they are added. For the sake of Kafka's scripts, the cluster accepts an ALLOW that matches no
@@ -23,6 +29,27 @@ public final class NewAcls {
 
     /** Returns an ACL without blanks around its parts, and refuses one that can match no request. */
     public static AclBinding checked(AclBinding typed) throws CommandException {
+        return checked(typed, "Nothing was added. ");
+    }
+
+    /** The same for an ACL of a file, whose operation must also exist for its resource. */
+    public static AclBinding usable(AclBinding typed) throws CommandException {
+        Optional<String> problem = operationProblem(typed.pattern().resourceType(), typed.entry().operation());
+        if (problem.isPresent())
+            throw new CommandException(problem.get());
+        return checked(typed, "");
+    }
+
+    /** Returns why no request needs an operation on a type of resource. */
+    public static Optional<String> operationProblem(ResourceType type, AclOperation operation) {
+        Set<AclOperation> supported = ApiOperations.supportedBy(type);
+        return operation == AclOperation.ALL || supported.contains(operation) ? Optional.empty()
+                : Optional.of("%s is not a valid operation on a %s; valid operations: %s".formatted(
+                        AclNames.of(operation), AclNames.of(type),
+                        supported.stream().map(AclNames::of).collect(Collectors.joining(", "))));
+    }
+
+    private static AclBinding checked(AclBinding typed, String outcome) throws CommandException {
         AccessControlEntry entry = typed.entry();
         ResourcePattern pattern = typed.pattern();
         String name = Blanks.strip(pattern.name());
@@ -35,7 +62,7 @@ public final class NewAcls {
                         entry.permissionType()));
         Optional<String> problem = problem(acl);
         if (problem.isPresent())
-            throw new CommandException("Nothing was added. " + problem.get());
+            throw new CommandException(outcome + problem.get());
         return acl;
     }
 
@@ -55,9 +82,15 @@ public final class NewAcls {
 
     /** Returns a sentence for each reason why some of the ACLs may apply to nobody. */
     public static List<String> warnings(ClusterClient cluster, Collection<AclBinding> acls) {
+        return warnings(cluster, acls, Set.of());
+    }
+
+    /** The same if some principals are about to get a login. */
+    public static List<String> warnings(ClusterClient cluster, Collection<AclBinding> acls, Set<String> expected) {
         return Stream.concat(
                 acls.stream().flatMap(each -> problem(each).or(() -> literalStar(each.pattern())).stream()),
-                warningsAbout(cluster, acls.stream().map(each -> each.entry().principal()).toList()).stream())
+                warningsAbout(cluster, acls.stream().map(each -> each.entry().principal())
+                        .filter(each -> !expected.contains(each)).toList()).stream())
                 .distinct().toList();
     }
 

@@ -56,8 +56,11 @@ public record UserCredentials(ClusterClient clusterClient) {
     /** Sets a user's password for these mechanisms. */
     public void set(String user, Collection<ScramMechanism> mechanisms, String password)
             throws CommandException {
-        alter(mechanisms.stream().map(each -> new UserScramCredentialUpsertion(user,
-                new ScramCredentialInfo(each, ITERATIONS), password)));
+        alter(mechanisms.stream().map(each -> upsertion(user, each, password)));
+    }
+
+    public static UserScramCredentialAlteration upsertion(String user, ScramMechanism mechanism, String password) {
+        return new UserScramCredentialUpsertion(user, new ScramCredentialInfo(mechanism, ITERATIONS), password);
     }
 
     /** Whether a change that has failed is known to have no effect. After a timeout, for example, it may still have. */

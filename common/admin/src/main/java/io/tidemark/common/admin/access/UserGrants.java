@@ -43,7 +43,8 @@ public record UserGrants(AclList acls, Map<ClientQuotaEntity, Map<String, Double
         return acl.entry().principal().equals("User:" + user);
     }
 
-    private static boolean allowsEveryone(ClusterClient cluster) throws CommandException {
+    /** Returns whether everybody may use the resources that have no ACL. */
+    public static boolean allowsEveryone(ClusterClient cluster) throws CommandException {
         return ResourceSettings
                 .read(cluster, ConfigResource.Type.BROKER, cluster.brokers().iterator().next().idString())
                 .isTrue(SecurityKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND.name());

@@ -44,7 +44,7 @@ public final class UserNames {
     }
 
     /** Returns whether a text begins with {@code User:}, in any case. */
-    static boolean hasType(String text) {
+    public static boolean hasType(String text) {
         return text.regionMatches(true, 0, PREFIX, 0, PREFIX.length());
     }
 

@@ -1,7 +1,11 @@
 package io.tidemark.common.admin.cluster;
 
+import com.google.protobuf.Message;
 import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.status.CallPart;
+import io.tidemark.common.status.NodeCall;
 import io.tidemark.common.status.NodeStatusRequest;
+import io.tidemark.common.status.StatusParts;
 import io.tidemark.common.system.SystemClock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -47,6 +52,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsResponse;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
@@ -269,6 +275,17 @@ public final class ClusterClient implements AutoCloseable {
         }
     }
 
+    /** Waits for a change, and accepts the error that says that it is already made. */
+    public void awaitDoneOr(Class<? extends KafkaException> alreadyMade, KafkaFuture<Void> change)
+            throws CommandException {
+        try {
+            await(change);
+        } catch (CommandException e) {
+            if (!alreadyMade.isInstance(e.getCause()))
+                throw e;
+        }
+    }
+
     /** Describes those of the topics that exist, by their names. */
     public Map<String, TopicDescription> existingTopics(Collection<String> names,
             @Nullable Integer timeoutMs) throws CommandException {
@@ -381,17 +398,60 @@ public final class ClusterClient implements AutoCloseable {
      */
     public void alterConfigs(ConfigResource resource, Map<String, String> set, Collection<String> deleted,
             boolean validateOnly) throws CommandException {
+        await(admin().incrementalAlterConfigs(Map.of(resource, configOperations(set, deleted)),
+                new AlterConfigsOptions().validateOnly(validateOnly)).all());
+    }
+
+    public static Collection<AlterConfigOp> configOperations(Map<String, String> set, Collection<String> deleted) {
         List<AlterConfigOp> steps = new ArrayList<>();
         set.forEach((key, value) -> steps.add(new AlterConfigOp(new ConfigEntry(key, value), OpType.SET)));
         deleted.forEach(key -> steps.add(new AlterConfigOp(new ConfigEntry(key, ""), OpType.DELETE)));
-        await(admin().incrementalAlterConfigs(Map.of(resource, steps),
-                new AlterConfigsOptions().validateOnly(validateOnly)).all());
+        return steps;
     }
 
     /** Sends a request to a given broker, once. */
     public AbstractResponse send(Node node, AbstractRequest request) throws CommandException {
         return new NodeStatusExchange(transport, new AdminClientConfig(settings),
                 Duration.ofMillis(RESPONSE_TIMEOUT_MS)).send(node, request);
+    }
+
+    /**
+     * Sends a call that changes nothing to the running brokers in turn, until one responds.
+     *
+     * @return nothing if that broker does not know the call
+     */
+    public <Q extends Message, R extends Message> Optional<R> call(NodeCall<Q, R> call, Q arguments)
+            throws CommandException {
+        return askAnyBroker(call.request(arguments)).flatMap(parts -> call.resultIn(parts.get(CallPart.class)));
+    }
+
+    /** Returns whether the brokers are Tidemark's, as opposed to Apache Kafka's. */
+    public boolean isTidemark() throws CommandException {
+        return askAnyBroker(NodeStatusRequest.getDefaultInstance()).isPresent();
+    }
+
+    private Optional<StatusParts> askAnyBroker(NodeStatusRequest request) throws CommandException {
+        String silence = "No broker is running";
+        for (Node broker : brokers()) {
+            switch (Objects.requireNonNull(
+                    nodeStatusClient().ask(List.of(broker), request, PROBE_TIMEOUT).get(broker))) {
+                case NodeStatusResult.Answered answered -> {
+                    return Optional.of(answered.parts());
+                }
+                case NodeStatusResult.NotSupported _ -> {
+                    return Optional.empty();
+                }
+                case NodeStatusResult.NotAnswered none ->
+                    silence = "Broker " + broker.id() + " has not answered: " + none.detail();
+            }
+        }
+        throw new CommandException(silence, new TimeoutException(silence));
+    }
+
+    /** Returns the principal that follows from the client's settings; empty if only the cluster knows it. */
+    public Optional<String> configuredPrincipal() {
+        return Optional.of(transport.principal(settings))
+                .filter(each -> each.startsWith(KafkaPrincipal.USER_TYPE + ":"));
     }
 
     /** Changes a config through a given broker. The admin client can only change that of a broker that is running. */

@@ -109,7 +109,12 @@ public record CopyThrottle(ClusterClient client) {
     /** Whether a topic has a list as a reassignment sets it; an operator who limits a whole topic writes a star. */
     private static boolean isOurs(@Nullable ConfigEntry entry) {
         return entry != null && entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG
-                && !WHOLE_TOPIC.equals(entry.value());
+                && isTemporary(entry.name(), String.valueOf(entry.value()));
+    }
+
+    /** Returns whether a topic's setting is one that a reassignment sets, and removes again at its end. */
+    public static boolean isTemporary(String key, String value) {
+        return (key.equals(LEADER_REPLICAS) || key.equals(FOLLOWER_REPLICAS)) && !value.equals(WHOLE_TOPIC);
     }
 
     private void alterTopics(Map<ConfigResource, Collection<AlterConfigOp>> changes) throws CommandException {

@@ -58,6 +58,15 @@ public record ObservedLayout(ReplicaLayout layout, Collection<Node> nodes, List<
                 registered, List.copyOf(topics), storage, reassignments, placements);
     }
 
+    /**
+     * Returns the same without the reassignments of other topics, whose throttle and end are not the caller's concern.
+     */
+    public ObservedLayout withReassignmentsOf(Set<String> some) {
+        Map<TopicPartition, PartitionReassignment> own = new HashMap<>(reassignments);
+        own.keySet().removeIf(each -> !some.contains(each.topic()));
+        return new ObservedLayout(layout, nodes, topics, storage, own, placements);
+    }
+
     public HiddenTopics hiddenTopics() {
         return placements.hiddenTopics();
     }

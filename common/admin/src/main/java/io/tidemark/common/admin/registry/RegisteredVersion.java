@@ -3,6 +3,7 @@ package io.tidemark.common.admin.registry;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.common.admin.text.JsonLines.Inline;
 import io.tidemark.common.admin.text.JsonLines.OmitNull;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,11 @@ public record RegisteredVersion(String subject, int version, int id, @OmitNull @
         return new RegisteredVersion(json.path("subject").asText(), json.path("version").asInt(),
                 json.path("id").asInt(), json.path("guid").textValue(), json.path("deleted").asBoolean(),
                 SchemaDefinition.from(json));
+    }
+
+    /** Returns the versions to which it refers. */
+    public List<VersionName> targets() {
+        return definition.references().stream().map(each -> each.target(subject)).toList();
     }
 
     public VersionName name() {

@@ -35,11 +35,15 @@ public final class RegistryProperties {
     /** Returns the addresses of the option, the file, the variable or the bootstrap servers, in that order. */
     public List<RegistryAddress> addresses(@Nullable String option, @Nullable String variable)
             throws CommandException {
-        Optional<String> named = Optional.ofNullable(option).or(() -> text(settings.get(PREFIX + "url")))
-                .or(() -> text(variable));
+        Optional<String> named = namedAddresses(option, variable);
         return named.isPresent() ? RegistryAddress.parseAll(named.get(), false)
                 : RegistryAddress.guess(get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG).orElse(""),
                         securityProtocol().endsWith("SSL"));
+    }
+
+    /** Returns the addresses that the user has given; nothing if they would be guessed. */
+    public Optional<String> namedAddresses(@Nullable String option, @Nullable String variable) {
+        return Optional.ofNullable(option).or(() -> text(settings.get(PREFIX + "url"))).or(() -> text(variable));
     }
 
     Optional<String> get(String key) {

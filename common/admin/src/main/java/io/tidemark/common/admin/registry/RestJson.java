@@ -37,7 +37,7 @@ public final class RestJson {
     }
 
     /** Returns an object with sorted keys and without null fields, so that equal ones have equal texts; else null. */
-    static @Nullable RawJson sorted(JsonNode json) {
+    public static @Nullable RawJson sorted(JsonNode json) {
         try {
             ObjectWriter writer = SharedJson.mapper().writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
                     .without(JsonNodeFeature.WRITE_NULL_PROPERTIES);

@@ -40,7 +40,8 @@ public record SchemaCandidate(Optional<RegisteredVersion> existing, List<String>
         return resolved;
     }
 
-    private static NamedReference reference(String name, String target) {
+    /** Parses a target that is written SUBJECT[:VERSION]. */
+    public static NamedReference reference(String name, String target) {
         Matcher parts = WITH_VERSION.matcher(target);
         if (!parts.matches())
             return new NamedReference(name, target, VersionName.LATEST);

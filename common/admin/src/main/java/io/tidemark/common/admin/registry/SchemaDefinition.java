@@ -20,7 +20,7 @@ public record SchemaDefinition(String schemaType, List<NamedReference> reference
         /** Returns the version; it is in the context of the referring subject, unless it names another. */
         public VersionName target(String referrer) {
             String qualified = subject.startsWith(":.") ? subject : VersionName.contextOf(referrer) + subject;
-            return new VersionName(qualified.replaceFirst("^:\\.:", ""), version);
+            return new VersionName(VersionName.withoutDefaultContext(qualified), version);
         }
     }
 
@@ -49,6 +49,10 @@ public record SchemaDefinition(String schemaType, List<NamedReference> reference
 
     boolean isProtobuf() {
         return schemaType.equals(SchemaType.PROTOBUF.name());
+    }
+
+    public SchemaDefinition withReferences(List<NamedReference> others) {
+        return new SchemaDefinition(schemaType, others, metadata, ruleSet, schema);
     }
 
     public SchemaDefinition withText(String text) {

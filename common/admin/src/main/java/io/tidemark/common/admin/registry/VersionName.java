@@ -11,6 +11,11 @@ public record VersionName(String subject, int version) {
         return subject.startsWith(":.") ? subject.substring(0, subject.indexOf(':', 1) + 1) : "";
     }
 
+    /** Returns a subject as the registry lists it. */
+    public static String withoutDefaultContext(String subject) {
+        return subject.replaceFirst("^:\\.:", "");
+    }
+
     @Override
     public String toString() {
         return (version == LATEST ? "latest version" : "version " + version) + " of '" + subject + "'";

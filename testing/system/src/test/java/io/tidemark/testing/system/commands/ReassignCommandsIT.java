@@ -43,6 +43,14 @@ class ReassignCommandsIT {
                 "brokers drain 3");
         moveAwayFrom3();
         balance();
+        declareReplicas();
+    }
+
+    private void declareReplicas() throws Exception {
+        Path file = Files.writeString(home.resolve("orders.yaml"), "topics: [{name: orders, replicas: 3}]");
+        assertThat(run(0, "apply", "-f", file.toString())).contains("replicas: 2 → 3", "Applied 1 change");
+        Files.writeString(file, "topics: [{name: orders, replicas: 2}]");
+        assertThat(run(0, "apply", "-f", file.toString(), "--yes")).contains("! deletes copies", "Applied 1 change");
     }
 
     /** Broker 3 is empty now, as a new one is. */

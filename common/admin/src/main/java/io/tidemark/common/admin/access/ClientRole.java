@@ -1,4 +1,4 @@
-package io.tidemark.cli.acls;
+package io.tidemark.common.admin.access;
 
 import java.util.EnumSet;
 import java.util.Set;

@@ -73,7 +73,7 @@ auth:
   users: []
 
 # - {name: bills, partitions: 6, replicas: 3, config: {retention.ms: 86400000}}
-# A change of config that deletes records, other than a routine one of the retention, needs confirmDeletion: true.
+# A change of config that deletes records also needs confirmDeletion: true.
 topics: []
 
 # A service for each broker, and one for bootstrapping. {index} stands for the index of the broker's pod.

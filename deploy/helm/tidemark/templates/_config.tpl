@@ -3,11 +3,6 @@
 {{ kindIs "string" . | ternary . (toJson .) }}
 {{- end }}
 
-{{/* A value as one word of a shell. */}}
-{{- define "tidemark.word" -}}
-'{{ include "tidemark.text" . | replace "'" "'\\''" }}'
-{{- end }}
-
 {{- define "tidemark.voters" -}}
 {{- $set := print (include "tidemark.name" .) (.Values.controllers.separate | ternary "-controller" "") }}
 {{- range $index := until (int .Values.controllers.replicas) }}
@@ -135,21 +130,32 @@ fullnameOverride={{ include "tidemark.name" . }} clusterDomain={{ .Values.cluste
 {{- if .Values.controllers.separate }} controllers.idOffset={{ int .Values.controllers.idOffset }}{{ end }}
 {{- end }}
 
-{{/* The topics and users of the values, as calls of the functions in files/provision.sh. */}}
+{{/* The topics and users of the values, as a file for "tidemark apply". */}}
 {{- define "tidemark.declared" -}}
+{{- $topics := dict }}
 {{- range .Values.topics }}
-{{ if .confirmDeletion }}CONFIRM=true {{ end }}topic {{ include "tidemark.word" .name }} {{ .replicas | default $.Values.replicationFactor | int }} --partitions={{ int .partitions }}
-{{- range $key, $value := .config }} --config={{ include "tidemark.word" $key }}={{ include "tidemark.word" $value }}{{ end }}
+{{- /* The entries of one topic add up. */}}
+{{- $topic := get $topics .name | default (dict "name" .name "config" dict "replicas" (.replicas | default $.Values.replicationFactor | int)) }}
+{{- $_ := set $topic "partitions" (max .partitions ($topic.partitions | default 0)) }}
+{{- range $key, $value := .config }}
+{{- $_ := set $topic.config $key (include "tidemark.text" $value) }}
 {{- end }}
+{{- $_ := set $topics .name $topic }}
+{{- end }}
+topics: {{- if not $topics }} []{{ end }}
+{{- range $topics }}
+  - {{ toJson . }}
+{{- end }}
+{{- $acls := list }}
+users: {{- if not .Values.auth.users }} []{{ end }}
 {{- range $user := .Values.auth.users }}
-user {{ include "tidemark.word" .name }}
+  - {{ dict "name" .name "passwordFile" (print "/etc/tidemark-passwords/" .name) | toJson }}
 {{- range .acls }}
-acl --user={{ include "tidemark.word" $user.name }}
-{{- range $option, $value := . }}
-{{- if not (kindIs "bool" $value) }} --{{ kebabcase $option }}={{ include "tidemark.word" $value }}
-{{- else if $value }} --{{ $option }}
+{{- $acls = append $acls (set (deepCopy .) "user" $user.name) }}
 {{- end }}
 {{- end }}
-{{- end }}
+acls: {{- if not $acls }} []{{ end }}
+{{- range $acls }}
+  - {{ toJson . }}
 {{- end }}
 {{- end }}

@@ -74,6 +74,9 @@ containers:
     {{- include "tidemark.container" $ | nindent 4 }}
       - {name: NAME, value: {{ include "tidemark.name" $ | quote }}}
       - {name: BROKERS, value: "{{ $.Values.brokers.replicas }}"}
+      {{- if eq $script "provision" }}
+      - {name: CONFIRMED_TOPICS, value: "{{ range $.Values.topics }}{{ if .confirmDeletion }}{{ .name }} {{ end }}{{ end }}"}
+      {{- end }}
       {{- if $isGuard }}
       - {name: FIXED_VALUES, value: {{ include "tidemark.fixedValues" $ | quote }}}
       - {name: AUTH, value: "{{ $.Values.auth.enabled }}"}

@@ -11,7 +11,7 @@ data:
   quorum-recovery: "true"
   {{- end }}
   start.sh: | {{- .Files.Get "files/start.sh" | trim | nindent 4 }}
-  declared.sh: {{ include "tidemark.declared" . | toJson }}
+  declared.yaml: | {{- include "tidemark.declared" . | trim | nindent 4 }}
 ---
 # The guard of the next upgrade or rollback compares its values with these.
 apiVersion: v1

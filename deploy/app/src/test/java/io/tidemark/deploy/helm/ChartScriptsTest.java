@@ -1,8 +1,14 @@
 package io.tidemark.deploy.helm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.common.admin.CommandException;
+import io.tidemark.common.admin.declared.DeclaredState;
+import io.tidemark.common.admin.declared.DeclaredState.DeclaredSetting;
+import io.tidemark.common.admin.declared.DeclaredState.DeclaredTopic;
+import io.tidemark.common.admin.declared.StateReader;
 import io.tidemark.common.system.SystemClock;
 import io.tidemark.common.system.SystemRandomness;
 import io.tidemark.deploy.Tidemark;
@@ -16,7 +22,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,10 +111,10 @@ class ChartScriptsTest {
         read.load(new StringReader(Files.readString(directory.resolve("broker.properties"))));
         assertThat(read).containsAllEntriesOf(
                 Map.of("big", "1000000000000", "ratio", "0.5", "text", " a\\b\nnode.id=9"));
-        assertThat(RenderedChart.bash(directory, PRINTS_ARGUMENTS, Map.of(), "-c",
-                "topic() { tidemark \"$@\"; }; acl() { tidemark \"$@\"; }; user() { :; }; source \"$0\"",
-                directory + "/declared.sh").successfulOutput().lines())
-                .contains("--config=retention.bytes=1000000000", "--group=billing's $(group)");
+        DeclaredState declared = declaredState();
+        assertThat(declared.topics().getFirst().config()).extractingByKey("retention.bytes")
+                .extracting(DeclaredSetting::value).isEqualTo("1000000000");
+        assertThat(declared.acls().keySet()).map(each -> each.pattern().name()).contains("billing's $(group)");
     }
 
     @ParameterizedTest
@@ -224,43 +232,44 @@ class ChartScriptsTest {
     }
 
     @Test
-    void aTopicThatWasGrownByHandKeepsItsPartitionsAndGetsItsSettings() throws Exception {
-        ProgramExit exit = provision("""
-                CONFIRM=true topic sure 3 --partitions=6 --config=retention.ms=1
-                topic a.b 3 --partitions=6 --config=x=1
-                topic a-b 3 --partitions=6
-                topic small 3 --partitions=6
-                """, """
-                [ "$2" = list ] || exec echo "$@"
-                printf '{"topic":"%s","partitions":%d,"replicas":3}\\n' a-b 7 a.b 12 small 2
-                """);
+    void theValuesBecomeAFileForApplyInWhichTheEntriesOfATopicAddUp() throws Exception {
+        RenderedChart.of("secured", """
+                --set-json=topics=[{"name": "010", "partitions": 6, "replicas": 2, "config": {"a": 1, "b": true}},\
+                {"name": "no", "partitions": 1}, {"name": "010", "partitions": 4, "config": {"a": ""}}]\
+                """).mount(directory);
 
-        assertThat(exit.successfulOutput()).contains("'a.b' keeps its 12 partitions");
-        assertThat(exit.output().lines()).filteredOn(line -> line.startsWith("topics alter"))
-                .containsExactly("topics alter sure --partitions=6 --config=retention.ms=1 --yes",
-                        "topics alter a.b --config=x=1", "topics alter small --partitions=6");
+        DeclaredState declared = declaredState();
+
+        assertThat(declared.topics())
+                .extracting(DeclaredTopic::name, DeclaredTopic::partitions, DeclaredTopic::replicas)
+                .containsExactly(tuple("010", Optional.of(6), Optional.of(2)),
+                        tuple("no", Optional.of(1), Optional.of(3)));
+        assertThat(declared.topics().getFirst().config().values()).map(DeclaredSetting::value)
+                .containsExactly("", "true");
+        assertThat(declared.users().getLast().passwordFile())
+                .contains(Path.of("/etc/tidemark-passwords/billing"));
+        assertThat(declared.acls()).hasSize(7);
+    }
+
+    private DeclaredState declaredState() throws CommandException {
+        return StateReader.read(List.of(directory.resolve("declared.yaml")), false, Assertions::fail);
     }
 
     @Test
-    void aDeclarationThatFailsSkipsNoOtherAndFailsTheJob() throws Exception {
-        ProgramExit exit = provision("""
-                topic bad 3 --partitions=1
-                user bad
-                acl --user=bad
-                user good
-                acl --user=good
-                """, "case $* in *bad*) exit 1 ;; esac; echo \"$@\"");
+    void theJobConfirmsALossOnlyForTheTopicsThatSaySoAndFailsIfApplyDoes() throws Exception {
+        RenderedChart chart = RenderedChart.of("secured", """
+                --set-json=topics=[{"name": "sure", "partitions": 1, "confirmDeletion": true},\
+                {"name": "unsure", "partitions": 1}]\
+                """);
+
+        ProgramExit exit = hook("provision", chart, """
+                [ "$1" = apply ] || exec printf '{"state":"running"}\\n%.0s' 1 2 3
+                echo "$@"; exit 1
+                """);
 
         assertThat(exit.code()).isOne();
-        assertThat(exit.output()).contains("users add good", "acls add --user=good")
-                .endsWith("  topic bad\n  user bad\n  ACL --user=bad\n");
-    }
-
-    private ProgramExit provision(String declarations, String fake) throws Exception {
-        Files.writeString(directory.resolve("declared.sh"), declarations);
-        return RenderedChart.bash(directory, fake, Map.of("BROKERS", "0", "PATIENCE_SECONDS", "0"), "-c",
-                Files.readString(RenderedChart.CHART.resolve("files/provision.sh")).replace("/etc/tidemark/",
-                        directory + "/"));
+        assertThat(exit.output()).isEqualTo("apply --file=/etc/tidemark/declared.yaml --keep-going --keep-layout"
+                + " --confirm-partitions --confirm-topic=sure\n");
     }
 
     @ParameterizedTest

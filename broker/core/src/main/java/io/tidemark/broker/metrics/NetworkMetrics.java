@@ -43,6 +43,7 @@ public final class NetworkMetrics implements MetricSource {
     @Override
     public void addTo(MetricPage page) throws InterruptedException {
         addConnections(page);
+        network.counters().users().addTo(page);
         addShards(page);
         addRequests(page);
     }

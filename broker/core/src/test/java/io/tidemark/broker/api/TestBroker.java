@@ -42,6 +42,7 @@ import io.tidemark.common.metadata.record.ConfigResourceType;
 import io.tidemark.common.metadata.record.MetadataRecord;
 import io.tidemark.common.metadata.record.PartitionChanged;
 import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.peer.Allowance;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Randomness;
@@ -449,6 +450,13 @@ public final class TestBroker implements AutoCloseable {
     /** Returns the port on which it accepts clients and other brokers. */
     public long requestBytes() {
         return network.requestBytes();
+    }
+
+    /** Returns the metrics by user. */
+    public String usage() {
+        MetricPage page = new MetricPage();
+        network.counters().users().addTo(page);
+        return page.toString();
     }
 
     public int port() {

@@ -14,6 +14,7 @@ import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.frame.NoMemoryForFrame;
 import io.tidemark.broker.net.security.ClientAudit;
 import io.tidemark.broker.net.security.TlsFailure;
+import io.tidemark.broker.net.usage.ConnectionUsage;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.sasl.LoginOrigin;
 import io.tidemark.common.system.OutOfMemory;
@@ -68,6 +69,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private final ConnectionMute mute;
     private final ConnectionTimeouts timeouts;
     private final ConnectionActivity activity;
+    private final ConnectionUsage usage;
     private final ClientIdentity identity;
     private volatile Phase phase = Phase.OPEN;
     private volatile boolean isEvicted;
@@ -82,6 +84,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         this.context = context;
         this.receiver = receiver;
         identity = new ClientIdentity(channel, context.listenerName());
+        usage = new ConnectionUsage(context.counters().users(), identity);
         shard = new ConnectionShard(channel, host);
         moves = new ConnectionMoves(this, affinity, context.counters());
         memory = new ConnectionMemory(this, receiver, context);
@@ -197,6 +200,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     public ConnectionActivity activity() {
         return activity;
+    }
+
+    public ConnectionUsage usage() {
+        return usage;
     }
 
     /** Returns the place of a stage's state about this connection, which ends with it. */
@@ -358,6 +365,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             return;
         mute.extendTo(ms, isLifted);
         activity.onThrottled();
+        usage.onDelayed(ms, isLifted);
         if (isReading())
             regulate();
     }

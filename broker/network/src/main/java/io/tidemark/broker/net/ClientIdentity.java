@@ -2,13 +2,14 @@ package io.tidemark.broker.net;
 
 import io.netty.channel.Channel;
 import io.tidemark.broker.net.activity.ConnectionActivity;
+import io.tidemark.broker.net.usage.ConnectionUsage;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /** Who uses a connection, and with which software. Changed on the connection's shard; can be read on any thread. */
-public final class ClientIdentity implements ConnectionActivity.ClientFacts {
+public final class ClientIdentity implements ConnectionActivity.ClientFacts, ConnectionUsage.Sender {
     private static final String BROKERS = "brokers";
 
     private final Channel channel;
@@ -54,7 +55,8 @@ public final class ClientIdentity implements ConnectionActivity.ClientFacts {
         return principal;
     }
 
-    boolean isBroker() {
+    @Override
+    public boolean isBroker() {
         return isBroker;
     }
 

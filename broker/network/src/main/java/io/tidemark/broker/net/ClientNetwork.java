@@ -9,6 +9,7 @@ import io.tidemark.broker.net.frame.ResponseBuffers;
 import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
+import io.tidemark.broker.net.usage.UsageByUser;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.config.DynamicBrokerConfig;
 import io.tidemark.common.config.Listener;
@@ -38,7 +39,7 @@ public final class ClientNetwork implements AutoCloseable {
     private final ConnectionHosts hosts;
     private final Clock clock;
     private final ConnectionSecurity security;
-    private final NetCounters counters = new NetCounters();
+    private final NetCounters counters;
     private final RequestMemory memory;
     private final ClientMemoryLimit unsent = new ClientMemoryLimit(
             NetLimits.unsentBytes(DirectMemory.maxBytes()),
@@ -59,6 +60,7 @@ public final class ClientNetwork implements AutoCloseable {
         this.hosts = hosts;
         this.clock = clock;
         this.security = security;
+        counters = new NetCounters(new UsageByUser(config.get(ListenerKeys.METRICS_MAX_USERS), clock));
         memory = new RequestMemory(NetLimits.of(config).requestMemoryBytes(),
                 Runtime.getRuntime().maxMemory(), hosts);
         addressQuotas = newAddressQuotas(config, clock);

@@ -2,6 +2,7 @@ package io.tidemark.broker.net;
 
 import io.tidemark.broker.metrics.request.RequestMeters;
 import io.tidemark.broker.net.activity.ShardClients;
+import io.tidemark.broker.net.usage.UsageByUser;
 import io.tidemark.common.port.Shard;
 import java.util.EnumMap;
 import java.util.Map;
@@ -43,8 +44,10 @@ public final class NetCounters {
     private final LongAdder accepted = new LongAdder();
     private final Map<Shard, RequestMeters> requests = new ConcurrentHashMap<>();
     private final Map<Shard, ShardClients> clients = new ConcurrentHashMap<>();
+    private final UsageByUser users;
 
-    public NetCounters() {
+    public NetCounters(UsageByUser users) {
+        this.users = users;
         for (CloseReason each : CloseReason.values())
             closed.put(each, new LongAdder());
     }
@@ -75,6 +78,10 @@ public final class NetCounters {
     /** Returns the number of all connections since the start. */
     public long accepted() {
         return accepted.sum();
+    }
+
+    public UsageByUser users() {
+        return users;
     }
 
     /** Returns the requests of the shard's connections. Owned by the shard. */

@@ -157,9 +157,7 @@ final class ResponseOrder {
     }
 
     private boolean isTooMuchInDoubt() {
-        return inDoubt.isFull(pendingBytes) && !pending.isEmpty()
-                && pending.getFirst().request instanceof UnansweredRequest.OfKafka oldest
-                && oldest.apiKey() == ApiKeys.PRODUCE;
+        return inDoubt.isFull(pendingBytes) && !pending.isEmpty() && pending.getFirst().request.isProduce();
     }
 
     /** Returns whether a response to this request would have to wait for that to an earlier one. */
@@ -185,6 +183,8 @@ final class ResponseOrder {
             completed.takeHeap(completed.request.heapBytesOf(response), /* isOfFollower= */ false);
         completed.isComplete = true;
         completed.response = response;
+        if (completed.request.isProduce())
+            connection.usage().onProduced(completed.frameBytes());
         if (completed.frame != null)
             completed.frame.release();
         if (isEnded) {
@@ -226,6 +226,8 @@ final class ResponseOrder {
         try {
             OutgoingFrame frame = request.encode(response, context.encoder());
             connection.activity().onResponse(frame.sizeInBytes());
+            if (request.isFetch())
+                connection.usage().onConsumed(frame.sizeInBytes());
             return frame;
         } catch (RuntimeException e) {
             SegmentRegion.releaseAll(response);

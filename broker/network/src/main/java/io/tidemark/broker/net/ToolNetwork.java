@@ -6,6 +6,7 @@ import io.tidemark.broker.net.admission.ConnectionLimits;
 import io.tidemark.broker.net.admission.ConnectionQuota;
 import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.security.ConnectionSecurity;
+import io.tidemark.broker.net.usage.UsageByUser;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
@@ -60,7 +61,7 @@ public final class ToolNetwork {
                 new ClientMemoryLimit(NetLimits.MIN_UNSENT_BYTES, NetLimits.UNREAD_GRACE_MS),
                 ClientNetwork.decoder(limits, served), new ResponseEncoder(PooledByteBufAllocator.DEFAULT),
                 requests,
-                new NetCounters(), unserved, security);
+                new NetCounters(new UsageByUser(0, clock)), unserved, security);
         return channel -> connections.takeOver(channel, context);
     }
 }

@@ -26,6 +26,16 @@ sealed interface UnansweredRequest {
         return false;
     }
 
+    /** Whether its bytes count as produced. */
+    default boolean isProduce() {
+        return false;
+    }
+
+    /** Whether the bytes of its response count as consumed. */
+    default boolean isFetch() {
+        return false;
+    }
+
     /**
      * Counts the request when its response is sent.
      *
@@ -72,6 +82,16 @@ sealed interface UnansweredRequest {
                     && Math.max(fetch.replicaId(), fetch.replicaState().replicaId()) >= 0;
             return new OfKafka(request.apiKey(), request.version(), request.correlationId(), nowNanos,
                     isOfFollower, ConnectionActivity.unacknowledgedTopics(request.body()));
+        }
+
+        @Override
+        public boolean isProduce() {
+            return apiKey == ApiKeys.PRODUCE;
+        }
+
+        @Override
+        public boolean isFetch() {
+            return apiKey == ApiKeys.FETCH || apiKey == ApiKeys.SHARE_FETCH;
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.tidemark.broker.net;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.tidemark.broker.net.memory.FrameMemory;
+import io.tidemark.broker.net.usage.UsageByUser;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
@@ -38,7 +39,7 @@ public final class EmbeddedListener {
                         HEAP_BYTES),
                 new ClientMemoryLimit(NetLimits.MIN_UNSENT_BYTES, NetLimits.UNREAD_GRACE_MS),
                 ClientNetwork.decoder(limits, served), new ResponseEncoder(Unpooled::buffer), requests,
-                new NetCounters(), ApiVersionsResponseData::new, PLAINTEXT);
+                new NetCounters(new UsageByUser(0, clock)), ApiVersionsResponseData::new, PLAINTEXT);
     }
 
     /** Opens a connection, which stays on this shard. Called there. */

@@ -10,6 +10,7 @@ import io.tidemark.broker.net.affinity.ConnectionHosts;
 import io.tidemark.broker.net.frame.SocketBuffers;
 import io.tidemark.broker.net.security.ConnectionSecurity;
 import io.tidemark.broker.net.security.RefusalLog;
+import io.tidemark.broker.net.usage.UsageByUser;
 import io.tidemark.common.budget.MemoryBudget;
 import io.tidemark.common.config.Listener;
 import io.tidemark.common.config.NodeConfig;
@@ -52,7 +53,7 @@ final class TestNetwork implements AutoCloseable {
 
     final List<ReceivedRequest> requests = new CopyOnWriteArrayList<>();
     final AtomicInteger ended = new AtomicInteger();
-    final NetCounters counters = new NetCounters();
+    final NetCounters counters = new NetCounters(new UsageByUser(0, SystemClock.INSTANCE));
     final RequestMemory memory;
     final ClientMemoryLimit unsent = new ClientMemoryLimit(1 << 20, NetLimits.UNREAD_GRACE_MS);
 

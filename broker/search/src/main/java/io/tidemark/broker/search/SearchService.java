@@ -97,8 +97,10 @@ public final class SearchService implements BrokerService {
     /** Runs one step of a connection at a time, which bounds the responses that it does not read. */
     private void scan(OperationCall<ScanRequest> call) {
         ClientConnection connection = call.connection();
-        Consumer<ScanResponse> respond = connection.hold(call,
-                scan -> call.complete(SearchPart.newBuilder().setScan(scan)));
+        Consumer<ScanResponse> respond = connection.hold(call, scan -> {
+            connection.usage().onConsumed(scan.getSerializedSize());
+            call.complete(SearchPart.newBuilder().setScan(scan));
+        });
         try {
             pool.execute(() -> {
                 ScanResponse response = step(call.arguments(), connection.principal());

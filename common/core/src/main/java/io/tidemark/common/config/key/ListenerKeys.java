@@ -14,6 +14,8 @@ public final class ListenerKeys {
             + "SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT";
 
     private static final Pattern ADDRESS = Pattern.compile("(?:\\[[0-9a-fA-F:]+]|[\\w.-]+):(\\d{1,5})");
+    private static final Pattern LOOPBACK_ADDRESS = Pattern
+            .compile("(?i)(?:localhost|127(?:\\.\\d{1,3}){3}|\\[::1]):\\d+");
     private static final int MAX_PORT = 65_535;
 
     public static final ConfigKey<List<String>> PROCESS_ROLES = TABLE.key("process.roles", ValueType.LIST)
@@ -188,6 +190,15 @@ public final class ListenerKeys {
             .own().served()
             .doc("Where the node serves `/metrics` for Prometheus, `/health/live` and `/health/ready` by HTTP, without "
                     + "TLS or a login; such as 127.0.0.1:9404. Without it, it serves none.");
+    public static final ConfigKey<Integer> METRICS_MAX_USERS = TABLE
+            .key("metrics.max.users", ValueType.integers(Unit.NONE))
+            .derived("1000 if `metrics.listener` has a loopback address, otherwise 0",
+                    values -> values.get(METRICS_LISTENER).filter(LOOPBACK_ADDRESS.asMatchPredicate())
+                            .isPresent() ? 1_000 : 0)
+            .between(0, 100_000).own().served()
+            .doc("How many [users](../operations/monitoring.md#usage-by-user) a broker names in its metrics. "
+                    + "Further users are counted together. Whoever reaches `metrics.listener` can read the names.");
+
     public static final ConfigKey<Optional<String>> HTTP_LISTENER = TABLE
             .optional("http.listener", ValueType.TEXT)
             .matching("http://HOST:PORT or https://HOST:PORT", text -> text.isEmpty() || isUrl(text.get()))

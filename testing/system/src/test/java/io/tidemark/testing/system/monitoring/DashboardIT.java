@@ -31,7 +31,8 @@ class DashboardIT {
     /** Panels of what the clients do in this test; elsewhere 0 is a good value. */
     private static final List<String> BUSY = List.of("Nodes that answer", "Active controllers",
             "Records written",
-            "Bytes written", "Bytes read", "Requests", "Members", "Backlog", "Size of topics",
+            "Bytes written", "Bytes read", "Bytes written by user", "Bytes read by user",
+            "Requests", "Members", "Backlog", "Size of topics",
             "Partitions led",
             "Replication", "CPU", "Connections", "Open files");
 

@@ -15,6 +15,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -44,12 +45,16 @@ public final class DecodingPrinters {
     }
 
     public RecordPrinter json(PrintWriter out) {
-        JsonLines lines = new JsonLines(out);
+        return json(new JsonLines(out)::write);
+    }
+
+    /** Passes on what {@link JsonLines} would write of each record. */
+    public RecordPrinter json(Consumer<Record> lines) {
         return record -> {
             RecordJson plain = RecordJson.of(record);
             DecodedPayload key = decode(record, RecordPart.KEY);
             DecodedPayload value = decode(record, RecordPart.VALUE);
-            lines.write(new DecodedRecordJson(plain.partition(), plain.offset(), plain.timestamp(),
+            lines.accept(new DecodedRecordJson(plain.partition(), plain.offset(), plain.timestamp(),
                     key == null ? plain.key() : key.json(), value == null ? plain.value() : value.json(),
                     plain.headers(), key == null ? null : key.schemaId(),
                     value == null ? null : value.schemaId()));

@@ -6,6 +6,7 @@ import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -32,8 +33,12 @@ public interface RecordPrinter {
 
     /** Prints each record as a JSON object on a line. */
     static RecordPrinter json(PrintWriter out) {
-        JsonLines lines = new JsonLines(out);
-        return record -> lines.write(RecordJson.of(record));
+        return json(new JsonLines(out)::write);
+    }
+
+    /** Passes on what {@link JsonLines} would write of each record. */
+    static RecordPrinter json(Consumer<Record> lines) {
+        return record -> lines.accept(RecordJson.of(record));
     }
 
     /** Returns the headers and a tab. One whose value is null has only its name. */

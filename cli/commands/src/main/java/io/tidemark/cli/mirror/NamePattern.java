@@ -10,7 +10,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Checks a regular expression for names, as the nodes will. */
-final class NamePattern implements ITypeConverter<String> {
+public final class NamePattern implements ITypeConverter<String> {
     /** Returns the pattern that matches exactly these topics. */
     static String of(Collection<String> topics) {
         return topics.stream().map(each -> each.replace(".", "\\.")).collect(Collectors.joining("|"));

@@ -9,24 +9,31 @@ import io.tidemark.cli.cluster.TopicSynonym;
 import io.tidemark.cli.consume.DecodingOptions;
 import io.tidemark.cli.consume.DecodingPrinters;
 import io.tidemark.cli.consume.RecordPrinter;
+import io.tidemark.cli.mirror.NamePattern;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.Position;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import io.tidemark.common.admin.records.IntegerFormat;
+import io.tidemark.common.admin.records.MatchingTopics;
 import io.tidemark.common.admin.records.SearchBounds;
 import io.tidemark.common.admin.records.SearchCursor;
 import io.tidemark.common.admin.records.SearchFilters;
 import io.tidemark.common.admin.records.TopicSearch;
 import io.tidemark.common.admin.registry.RegistryClient;
 import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.admin.text.JsonLines;
+import io.tidemark.common.admin.text.JsonLines.Inline;
 import io.tidemark.common.port.Clock;
 import io.tidemark.common.status.ScanFilter;
 import io.tidemark.common.status.ScanRequest;
 import io.tidemark.common.system.SystemClock;
+import io.tidemark.common.text.ClientPattern;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.acl.AclOperation;
@@ -40,10 +47,13 @@ import picocli.CommandLine.Parameters;
 @Command(name = "search", description = "Finds the records that meet all conditions. The brokers search, and send only the matches. "
         + "The exit code is 1 if a part of the range was not searched.", footer = {"", "Examples:",
             "  tidemark search orders --key order-17",
-            "  tidemark search orders --field customer.id=42 --from 2h --json"})
+            "  tidemark search orders --field customer.id=42 --from 2h --json",
+            "  tidemark search --topics 'shop\\..*' --text ann@example.com"})
 public final class SearchCommand extends ConnectingCommand {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(12);
     private static final int RECORDS_AT_ONCE = 5_000;
+
+    private record MatchJson(String topic, @Inline Record record) {}
 
     @Mixin
     TopicSynonym topicSynonym;
@@ -51,8 +61,11 @@ public final class SearchCommand extends ConnectingCommand {
     @Mixin
     DecodingOptions decoding;
 
-    @Parameters(paramLabel = "TOPIC")
-    private String topic;
+    @Parameters(paramLabel = "TOPIC", arity = "0..1")
+    private @Nullable String onlyTopic;
+
+    @Option(names = "--topics", paramLabel = "PATTERN", converter = NamePattern.class, description = "Instead of TOPIC: all topics whose whole names match this regular expression, one after the other. Each match begins with its topic.")
+    private @Nullable String pattern;
 
     @Option(names = "--key", paramLabel = "KEY", description = "The whole key, or the JSON that its schema decodes. Blanks and escapes in JSON do not matter.")
     private @Nullable String key;
@@ -118,23 +131,84 @@ public final class SearchCommand extends ConnectingCommand {
                     "Name what to find with --key, --text, --header or --field; 'tidemark consume' prints all records");
         if (max < 1)
             throw usageError("--max must be at least 1");
+        if ((onlyTopic == null) == (pattern == null))
+            throw usageError("Give either a TOPIC or --topics PATTERN");
+        if (pattern != null && !partitions.isEmpty())
+            throw usageError("--partition applies only to a single TOPIC");
+        from.requireNotAfter(until);
+        ScanRequest query = ScanRequest.newBuilder().setFilter(filter.toBuilder().setIgnoreCase(ignoresCase))
+                .setReadCommitted(isolation == IsolationLevel.READ_COMMITTED).build();
         try (ClusterClient cluster = options.connect();
                 RegistryClient registry = decoding.open(options);
                 GracefulShutdown _ = new GracefulShutdown(() -> isStopped = true, STOP_TIMEOUT)) {
-            List<String> notes = new ArrayList<>();
-            SearchCursor start = new SearchBounds(from, until, isNewestFirst, isolation).resolve(cluster,
-                    cluster.topic(topic, AclOperation.READ),
-                    TopicPartitions.read(cluster, topic, partitions, AclOperation.READ), notes::add);
-            TopicSearch search = new TopicSearch(cluster,
-                    ScanRequest.newBuilder().setTopic(topic)
-                            .setFilter(filter.toBuilder().setIgnoreCase(ignoresCase))
-                            .setReadCommitted(isolation == IsolationLevel.READ_COMMITTED).build(),
-                    start, notes::add);
-            run(search, printer(registry));
-            notes.addAll(search.obstacles());
-            report(search.cursor(), notes);
-            return search.cursor().isComplete() || (matches == max && search.cursor().missed() == 0) ? 0 : 1;
+            boolean isSufficient = pattern == null
+                    ? searchOne(cluster, registry, query, Objects.requireNonNull(onlyTopic))
+                    : searchAll(cluster, registry, query, pattern);
+            return isSufficient ? 0 : 1;
         }
+    }
+
+    private boolean searchOne(ClusterClient cluster, @Nullable RegistryClient registry, ScanRequest query,
+            String topic) throws CommandException {
+        List<String> notes = new ArrayList<>();
+        TopicSearch search = new TopicSearch(cluster, query.toBuilder().setTopic(topic).build(),
+                start(cluster, topic, notes), notes::add);
+        run(search, printer(registry, topic));
+        notes.addAll(search.obstacles());
+        report(search.cursor(), notes);
+        return isSufficient(search.cursor());
+    }
+
+    private boolean searchAll(ClusterClient cluster, @Nullable RegistryClient registry, ScanRequest query,
+            String pattern) throws CommandException {
+        MatchingTopics topics = MatchingTopics.read(cluster, ClientPattern.compile(pattern)::matches);
+        if (topics.names().isEmpty() && topics.unreachable().isEmpty())
+            throw new CommandException("Searched nothing: no topic of an application has a whole name that matches '"
+                    + pattern + "'. A regular expression has .* for any text");
+        TopicsCoverage coverage = new TopicsCoverage(topics);
+        for (String topic : topics.names()) {
+            if (wantsMore())
+                searchNext(cluster, registry, query.toBuilder().setTopic(topic).build(), coverage);
+        }
+        coverage.print(matches, err());
+        return coverage.isSufficient(matches == max);
+    }
+
+    /** Searches one of several topics. Its failure does not end the search of the others. */
+    private void searchNext(ClusterClient cluster, @Nullable RegistryClient registry, ScanRequest query,
+            TopicsCoverage coverage) {
+        String topic = query.getTopic();
+        long before = matches;
+        List<String> notes = new ArrayList<>();
+        try {
+            SearchCursor start = start(cluster, topic, notes);
+            // The cursor does not show that an open transaction has shortened the range.
+            boolean isShortened = until == Position.End.LATEST && !notes.isEmpty();
+            TopicSearch search = new TopicSearch(cluster, query, start, notes::add);
+            run(search, printer(registry, topic));
+            notes.addAll(search.obstacles());
+            notes.add(search.cursor().summary());
+            coverage.add(topic, matches - before,
+                    search.cursor().isComplete() && !isShortened ? List.of() : notes,
+                    isShortened || !isSufficient(search.cursor()));
+        } catch (CommandException e) {
+            coverage.add(topic, matches - before, List.of(String.valueOf(e.getMessage())), true);
+        }
+    }
+
+    private SearchCursor start(ClusterClient cluster, String topic, List<String> notes)
+            throws CommandException {
+        return new SearchBounds(from, until, isNewestFirst, isolation).resolve(cluster,
+                cluster.topic(topic, AclOperation.READ),
+                TopicPartitions.read(cluster, topic, partitions, AclOperation.READ), notes::add);
+    }
+
+    private boolean isSufficient(SearchCursor cursor) {
+        return cursor.isComplete() || (matches == max && cursor.missed() == 0);
+    }
+
+    private boolean wantsMore() {
+        return matches < max && !isStopped && !out().checkError();
     }
 
     private ScanFilter filter() {
@@ -158,12 +232,13 @@ public final class SearchCommand extends ConnectingCommand {
         Clock clock = SystemClock.INSTANCE;
         long advancedMs = clock.monotonicMs();
         try (Progress progress = new Progress(err(), clock)) {
-            for (long left = search.cursor().left(); left > 0 && matches < max && !isStopped
-                    && !out().checkError(); left = search.cursor().left()) {
+            for (long left = search.cursor().left(); left > 0 && wantsMore(); left = search.cursor().left()) {
                 for (ConsumerRecord<byte[], byte[]> each : search
                         .next((int) Math.min(RECORDS_AT_ONCE, max - matches), isNewestFirst)) {
                     progress.erase();
-                    out().print(json ? "" : each.partition() + "\t" + each.offset() + "\t");
+                    if (!json)
+                        out().print((pattern == null ? "" : each.topic() + "\t") + each.partition() + "\t"
+                                + each.offset() + "\t");
                     printer.print(json ? each : withDigits(each));
                     matches++;
                 }
@@ -186,11 +261,13 @@ public final class SearchCommand extends ConnectingCommand {
         return shown;
     }
 
-    private RecordPrinter printer(@Nullable RegistryClient registry) {
+    private RecordPrinter printer(@Nullable RegistryClient registry, String topic) {
+        JsonLines writer = new JsonLines(out());
+        Consumer<Record> lines = each -> writer.write(pattern == null ? each : new MatchJson(topic, each));
         if (registry == null)
-            return json ? RecordPrinter.json(out()) : RecordPrinter.text(out(), true, headers);
+            return json ? RecordPrinter.json(lines) : RecordPrinter.text(out(), true, headers);
         DecodingPrinters printers = decoding.printers(registry, topic, err());
-        return json ? printers.json(out()) : printers.text(out(), true, headers);
+        return json ? printers.json(lines) : printers.text(out(), true, headers);
     }
 
     private void report(SearchCursor cursor, List<String> notes) {

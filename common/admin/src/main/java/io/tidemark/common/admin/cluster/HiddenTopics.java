@@ -14,7 +14,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.acl.AclOperation;
 
 /**
  * The topics that the client may not describe. Kafka's requests leave them out without notice, so whatever adds up or
@@ -33,23 +36,42 @@ public record HiddenTopics(HiddenTopicCounts counts) {
 
     /** Asks the running brokers in turn, until one responds. */
     public static HiddenTopics read(ClusterClient client, boolean withInternal) throws CommandException {
+        return ask(client, withInternal).orElse(NONE);
+    }
+
+    /** As {@link #read}, but returns nothing unless a broker has really counted them. */
+    public static Optional<HiddenTopics> readIfCounted(ClusterClient client, boolean withInternal)
+            throws CommandException {
+        Set<AclOperation> rights = client.await(client.admin()
+                .describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
+                .authorizedOperations());
+        return rights != null && rights.contains(AclOperation.DESCRIBE) ? ask(client, withInternal)
+                : Optional.empty();
+    }
+
+    private static Optional<HiddenTopics> ask(ClusterClient client, boolean withInternal)
+            throws CommandException {
         for (Node broker : client.brokers()) {
             NodeStatusResult result = client.nodeStatusClient()
                     .ask(List.of(broker), request(withInternal).build(), TIMEOUT).get(broker);
             if (!(result instanceof NodeStatusResult.NotAnswered))
-                return result instanceof NodeStatusResult.Answered answered ? in(List.of(answered.parts()))
-                        : NONE;
+                return result instanceof NodeStatusResult.Answered answered
+                        ? newestIn(List.of(answered.parts())) : Optional.empty();
         }
-        return NONE;
+        return Optional.empty();
     }
 
     /** Returns the counts of the response with the newest metadata. */
     public static HiddenTopics in(Collection<StatusParts> responses) {
+        return newestIn(responses).orElse(NONE);
+    }
+
+    private static Optional<HiddenTopics> newestIn(Collection<StatusParts> responses) {
         return responses.stream()
                 .sorted(Comparator.comparingLong((StatusParts each) -> each.node().getMetadataOffset())
                         .reversed())
                 .flatMap(each -> NodeCall.COUNT_HIDDEN_TOPICS.resultIn(each.get(CallPart.class)).stream())
-                .findFirst().map(HiddenTopics::new).orElse(NONE);
+                .findFirst().map(HiddenTopics::new);
     }
 
     public boolean isEmpty() {

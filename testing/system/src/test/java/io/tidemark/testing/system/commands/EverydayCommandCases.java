@@ -114,6 +114,32 @@ public abstract class EverydayCommandCases {
     }
 
     @Test
+    void aSearchOfSeveralTopicsNamesWhatItCouldNotSearch() throws Exception {
+        for (String topic : List.of("crm.a", "crm.b", "crm.gone", "crm.open"))
+            output("topics create " + topic + " --partitions 1");
+        try (Producer<String, String> producer = producer("transactional.id", "crm")) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            for (String topic : List.of("crm.a", "crm.b", "crm.gone", "crm.open"))
+                producer.send(new ProducerRecord<>(topic, "ann", "{}")).get();
+            output("topics delete crm.gone --yes");
+
+            String whole = "search --topics crm\\.[ab] --key ann --isolation read_uncommitted";
+            assertThat(output(whole).lines()).containsExactly("crm.a\t0\t0\tann\t{}", "crm.b\t0\t0\tann\t{}");
+            assertThat(output(whole + " --max 1 --json")).startsWith("{\"topic\":\"crm.a\",\"partition\":0,")
+                    .hasLineCount(1);
+            Command.Ended partial = run("search --topics crm.(gone|open) --key ann");
+            assertThat(partial.exitCode()).isOne();
+            assertThat(partial.err()).contains("incomplete", "crm.gone: a deleted topic",
+                    "crm.open: The range ends before an open transaction").doesNotContain("Found 0");
+            producer.abortTransaction();
+        }
+        assertThat(run("search --topics crm* --key ann").err()).contains("Searched nothing");
+        for (String wrong : List.of("crm.a --topics crm.a", "--topics *", "--topics a --partition 0", "-i"))
+            assertThat(run("search --key ann " + wrong).exitCode()).as(wrong).isEqualTo(2);
+    }
+
+    @Test
     void aSearchCountsWhatItSkipsInEachPartitionAndFailsEvenAtItsMax() throws Exception {
         output("topics create mixed --partitions 2");
         try (Producer<String, String> producer = producer("acks", "all")) {

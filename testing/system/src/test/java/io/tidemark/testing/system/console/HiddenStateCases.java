@@ -30,6 +30,8 @@ class HiddenStateCases extends PageCases {
             assertThat(refused.err()).as(command).contains("you may not describe");
         }
         assertThat(cluster.run("keeper", "topics", "list").out()).startsWith("You may not describe");
+        assertThat(cluster.run("keeper", "search", "--topics", "unseen.*", "--key", "k").err())
+                .contains("The search is incomplete", "that you may not describe, whatever the pattern");
         assertThat(cluster.run("keeper", "elect", "preferred", "--dry-run").out())
                 .contains("that you may describe");
         assertThat(cluster.run("keeper", "brokers", "list", "--json").out()).contains("\"replicas\":")

@@ -15,5 +15,6 @@
   case USERS -> "M5 5a3 3 0 1 0 6 0 3 3 0 1 0-6 0M2.5 14c1-4.5 10-4.5 11 0";
   case ACLS -> "M3 7h10v7H3zM5 7V5a3 3 0 0 1 6 0v2";
   case QUOTAS -> "M3 13a6.3 6.3 0 1 1 10 0M8 10l2.5-3.5";
+  case AUDIT -> "M3 1.5h10v13H3zM5.5 5h5M5.5 8h5M5.5 11h3";
 };}
 <svg viewBox="0 0 16 16" aria-hidden="true"><path d="${path}"/></svg>

@@ -4,6 +4,7 @@
 @param String tab
 @template.ui.heading(title = topic, parent = MenuItem.TOPICS, actions = @`
   <a class="button needs-cluster-describe" href="${Href.to("explain").with("topic", topic).url()}">Explain</a>
+  <a class="button needs-audit-read" href="${Href.to("audit").with("topic", topic).url()}">Audit</a>
   <a class="button change needs-topic-delete" href="${Href.to("topic-empty").with("name", topic).url()}">Empty</a>
   <a class="button change needs-topic-delete" href="${Href.to("topic-delete").with("name", topic).url()}">Delete</a>
   <a class="button primary change needs-topic-write" href="${Href.to("produce").with("topic", topic).url()}">Produce</a>

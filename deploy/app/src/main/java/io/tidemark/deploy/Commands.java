@@ -1,6 +1,7 @@
 package io.tidemark.deploy;
 
 import io.tidemark.cli.acls.AclsCommand;
+import io.tidemark.cli.audit.AuditCommand;
 import io.tidemark.cli.backup.BackupCommand;
 import io.tidemark.cli.balance.BalanceCommand;
 import io.tidemark.cli.brokers.BrokersCommand;
@@ -74,6 +75,7 @@ final class Commands {
         commands.put("export", ExportCommand.class);
         commands.put("diff", DiffCommand.class);
         commands.put("apply", ApplyCommand.class);
+        commands.put("audit", AuditCommand.class);
         commands.put("brokers", BrokersCommand.class);
         commands.put("balance", BalanceCommand.class);
         commands.put("reassign", ReassignCommand.class);

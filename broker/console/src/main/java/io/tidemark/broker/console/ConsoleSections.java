@@ -3,6 +3,7 @@ package io.tidemark.broker.console;
 import io.tidemark.broker.console.access.AclPages;
 import io.tidemark.broker.console.access.QuotaPages;
 import io.tidemark.broker.console.access.UserPages;
+import io.tidemark.broker.console.audit.AuditPages;
 import io.tidemark.broker.console.backups.BackupPages;
 import io.tidemark.broker.console.clients.ClientPages;
 import io.tidemark.broker.console.cluster.OverviewPages;
@@ -38,6 +39,7 @@ public final class ConsoleSections {
         UserPages.addTo(routes);
         AclPages.addTo(routes);
         QuotaPages.addTo(routes);
+        AuditPages.addTo(routes);
         return routes;
     }
 }

@@ -13,14 +13,12 @@ import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.records.RecordJson;
 import io.tidemark.common.admin.records.SearchCursor;
 import io.tidemark.common.admin.records.TopicSearch;
+import io.tidemark.common.admin.text.Csv;
 import io.tidemark.common.admin.text.JsonLines;
 import java.io.StringWriter;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -30,9 +28,6 @@ public final class RecordExport {
     static final int MAX_CHARS = 4 << 20;
     private static final int TIMEOUT_MS = 40_000;
     private static final int RECORDS_AT_ONCE = 1_000;
-    /** Where a spreadsheet may begin a formula. Some split cells at semicolons, and then ignore the quotes. */
-    private static final Pattern FORMULA = Pattern
-            .compile("(?:^|(?<=[;\\t\\r\\n]))(?=[ \"]{0,100}[=+@-]|[ \"]{100})");
 
     /** Asks before an export that has skipped more than the pages have. */
     public record IncompleteExport(String topic, String coverage, List<String> skipped,
@@ -49,7 +44,7 @@ public final class RecordExport {
         isCsv = visit.text("as").equals("csv");
         texts = new RecordTexts(visit);
         if (isCsv)
-            file.write("\uFEFFpartition,offset,timestamp,key,value,headers,key format,value format\r\n");
+            file.write(Csv.BYTE_ORDER_MARK + "partition,offset,timestamp,key,value,headers,key format,value format\r\n");
     }
 
     /**
@@ -104,24 +99,18 @@ public final class RecordExport {
                 .map(each -> each.name() + (each.value().size() < 0 ? "" : "=" + each.value().text()))
                 .collect(Collectors.joining("\n"));
         file.write(String.join(",", Integer.toString(record.partition()), Long.toString(record.offset()),
-                quote(Instant.ofEpochMilli(record.timestamp()).toString()),
-                cell(record.key()), cell(record.value()), quote(headers), record.key().format(),
+                Csv.quote(Instant.ofEpochMilli(record.timestamp()).toString()),
+                cell(record.key()), cell(record.value()), Csv.quote(headers), record.key().format(),
                 record.value().format()) + "\r\n");
     }
 
     private static String cell(FieldText field) {
-        return field.size() < 0 ? "" : quote(field.text());
-    }
-
-    static String quote(String text) {
-        return '"' + FORMULA.matcher(text).replaceAll("'").replace("\"", "\"\"") + '"';
+        return field.size() < 0 ? "" : Csv.quote(field.text());
     }
 
     /** @param suffix follows the topic in the name of the file */
     Attachment finish(String suffix) {
-        return new Attachment(visit.text("topic") + suffix + (isCsv ? ".csv" : ".jsonl"),
-                isCsv ? "text/csv; charset=utf-8" : "application/jsonl",
-                ByteBuffer.wrap(file.toString().getBytes(StandardCharsets.UTF_8)));
+        return Attachment.ofRows(visit.text("topic") + suffix, isCsv, file.toString());
     }
 
     private static CommandException tooMuch(String reason) {

@@ -7,7 +7,7 @@ public enum MenuItem {
     OVERVIEW("Overview"), TOPICS("Topics"), GROUPS("Groups"), CLIENTS("Clients"), SCHEMAS("Schemas"), //
     NODES("Nodes"), PARTITIONS("Partitions"), REASSIGNMENTS("Reassignments"), MIRRORS("Mirrors"),
     BACKUPS("Backups"), CHANGES("Changes"), //
-    USERS("Users"), ACLS("ACLs"), QUOTAS("Quotas");
+    USERS("Users"), ACLS("ACLs"), QUOTAS("Quotas"), AUDIT("Audit trail");
 
     private final String label;
 
@@ -27,6 +27,7 @@ public enum MenuItem {
                 "needs-cluster-describe";
             case CLIENTS -> "needs-cluster-describe needs-cluster-describe-configs";
             case QUOTAS -> "needs-cluster-describe-configs";
+            case AUDIT -> "needs-audit-read";
         };
     }
 

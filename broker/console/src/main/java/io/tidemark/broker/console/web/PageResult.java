@@ -1,6 +1,7 @@
 package io.tidemark.broker.console.web;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** What a handler returns. */
@@ -20,5 +21,12 @@ public sealed interface PageResult {
         }
     }
 
-    record Attachment(String fileName, String contentType, ByteBuffer content) implements PageResult {}
+    record Attachment(String fileName, String contentType, ByteBuffer content) implements PageResult {
+        /** Returns a file of CSV or of JSON lines; the name gets its extension. */
+        public static Attachment ofRows(String name, boolean isCsv, String text) {
+            return new Attachment(name + (isCsv ? ".csv" : ".jsonl"),
+                    isCsv ? "text/csv; charset=utf-8" : "application/jsonl",
+                    ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+        }
+    }
 }

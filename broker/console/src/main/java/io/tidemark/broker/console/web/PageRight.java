@@ -4,6 +4,7 @@ import io.tidemark.broker.http.HttpCall;
 import io.tidemark.broker.http.HttpCaller;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.access.Authorizer;
+import io.tidemark.common.audit.AuditTopic;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -27,6 +28,7 @@ public enum PageRight {
     TOPIC_ALTER(ResourceType.TOPIC, AclOperation.ALTER), //
     TOPIC_DELETE(ResourceType.TOPIC, AclOperation.DELETE), //
     TOPIC_DESCRIBE_CONFIGS(ResourceType.TOPIC, AclOperation.DESCRIBE_CONFIGS), //
+    AUDIT_READ(ResourceType.TOPIC, AclOperation.READ), //
     GROUP_READ(ResourceType.GROUP, AclOperation.READ), //
     GROUP_DELETE(ResourceType.GROUP, AclOperation.DELETE), //
     GROUP_DESCRIBE_CONFIGS(ResourceType.GROUP, AclOperation.DESCRIBE_CONFIGS);
@@ -54,6 +56,8 @@ public enum PageRight {
         if (this == TOPIC_CREATE)
             return !user.has(AccessRight.onCluster(operation))
                     && !acls.isAllowedOnAny(user.principal(), user.host(), operation, type);
+        if (this == AUDIT_READ)
+            return !user.has(new AccessRight(operation, type, AuditTopic.NAME));
         List<String> names = type == ResourceType.CLUSTER ? List.of(Resource.CLUSTER_NAME)
                 : call.query().getOrDefault("name", call.query().getOrDefault("topic", List.of()));
         return !names.isEmpty() && !user.has(new AccessRight(operation, type, names.getFirst()));

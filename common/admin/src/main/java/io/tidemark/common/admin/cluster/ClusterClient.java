@@ -351,16 +351,16 @@ public final class ClusterClient implements AutoCloseable {
      *     to describe the topic, which it includes.
      */
     public TopicDescription topic(String name, AclOperation purpose) throws CommandException {
-        try {
-            KafkaFuture<Map<String, TopicDescription>> described = admin.describeTopics(List.of(name))
-                    .allTopicNames();
-            requested.note(purpose, () -> List.of(name));
-            return await(described).values().iterator().next();
-        } catch (CommandException e) {
-            if (e.getCause() instanceof UnknownTopicOrPartitionException)
-                throw MissingTopic.lookUp(this, name).failure();
-            throw e;
-        }
+        return findTopic(name, purpose).orElseThrow(() -> MissingTopic.lookUp(this, name).failure());
+    }
+
+    /** As {@link #topic(String, AclOperation)}, but returns nothing if the topic does not exist. */
+    public Optional<TopicDescription> findTopic(String name, AclOperation purpose) throws CommandException {
+        KafkaFuture<Map<String, TopicDescription>> described = admin.describeTopics(List.of(name))
+                .allTopicNames();
+        requested.note(purpose, () -> List.of(name));
+        return awaitUnless(UnknownTopicOrPartitionException.class, described)
+                .map(each -> each.values().iterator().next());
     }
 
     /** Returns the failure of a command that has not found a topic, and has no use for a new one. */

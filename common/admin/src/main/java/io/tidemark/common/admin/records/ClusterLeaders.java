@@ -22,7 +22,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** The leaders of a running cluster, which take the steps of a search as a part of NodeStatus. */
-record ClusterLeaders(ClusterClient cluster) implements SearchLeaders {
+public record ClusterLeaders(ClusterClient cluster) implements SearchLeaders {
     private static final Duration STEP_TIMEOUT = Duration.ofSeconds(10);
 
     @Override

@@ -5,6 +5,7 @@ import io.tidemark.common.audit.AuditEntry;
 import io.tidemark.common.audit.AuditEvent;
 import io.tidemark.common.audit.AuditJson;
 import io.tidemark.common.audit.AuditResource;
+import io.tidemark.common.config.key.TopicKeys;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 record TrailCoverage(TrailRanges ranges, AuditQuestion question, Caveats caveats) {
     /** The config of a topic that lists the accesses to record. */
-    static final String OPERATIONS_KEY = "audit.operations";
+    static final String OPERATIONS_KEY = TopicKeys.AUDIT_OPERATIONS.name();
 
     private static final String START = "StartAudit";
     private static final String STOP = "StopAudit";

@@ -81,6 +81,7 @@ final class ConsoleCluster implements AutoCloseable {
                                         http.listener=http://127.0.0.1:%d
                                         backup.url=%s
                                         backup.interval.ms=0
+                                        audit.enable=true
                                         """
                                         .formatted(
                                                 LOGIN.formatted("broker", "plain.Plain",

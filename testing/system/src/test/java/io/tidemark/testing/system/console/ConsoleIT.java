@@ -45,6 +45,9 @@ class ConsoleIT {
     class OfAccess extends AccessPageCases {}
 
     @Nested
+    class OfAudit extends AuditPageCases {}
+
+    @Nested
     @Order(Integer.MAX_VALUE)
     class OfCluster extends ClusterPageCases {}
 }

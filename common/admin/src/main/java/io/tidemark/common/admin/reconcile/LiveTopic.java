@@ -2,6 +2,7 @@ package io.tidemark.common.admin.reconcile;
 
 import static java.util.Objects.requireNonNull;
 
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.HiddenTopics;
@@ -27,7 +28,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.apache.kafka.common.internals.Topic;
 
 /**
  * A topic as the cluster has it.
@@ -46,7 +46,7 @@ record LiveTopic(TopicDescription description, SortedSet<Integer> replicaCounts,
 
     /** Returns whether the cluster creates and configures a topic itself. */
     static boolean isOfCluster(String name) {
-        return Topic.isInternal(name) || name.equals(RegistryTopic.NAME)
+        return InternalTopics.isInternal(name) || name.equals(RegistryTopic.NAME)
                 || AutomaticLetterTopic.parse(name).isPresent();
     }
 

@@ -7,7 +7,8 @@ import picocli.CommandLine;
 /** The words that may be suggested for a mistyped one. People accept a suggestion without reading its help. */
 final class HarmlessWords {
     /** A new command is not suggested until it is listed here. */
-    private static final Set<String> COMMANDS = Set.of("add", "audit", "can-remove", "can-stop", "check", "completion",
+    private static final Set<String> COMMANDS = Set.of("add", "audit", "can-remove", "can-stop", "check",
+            "completion",
             "consume", "create", "describe", "diff", "dump", "explain", "export", "get", "help", "info",
             "list", "metadata", "node", "offsets", "plan", "produce", "quickstart", "search", "status",
             "watch");

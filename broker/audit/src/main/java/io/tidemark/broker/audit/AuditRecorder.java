@@ -67,7 +67,8 @@ public final class AuditRecorder implements ClientAudit {
     public static Optional<AuditRecorder> of(NodeConfig config, Clock clock, Randomness randomness) {
         return !config.get(SecurityKeys.AUDIT_ENABLE) ? Optional.empty()
                 : Optional.of(
-                        new AuditRecorder(config.nodeId(), config.listeners().interBroker(), clock, randomness));
+                        new AuditRecorder(config.nodeId(), config.listeners().interBroker(), clock,
+                                randomness));
     }
 
     /** Called on the shard that applies the metadata, before clients can connect. */
@@ -96,7 +97,8 @@ public final class AuditRecorder implements ClientAudit {
     @Override
     public void onLogin(KafkaPrincipal principal, InetAddress address, String action) {
         if (!principal.equals(KafkaPrincipal.ANONYMOUS) && isFirst(new Access(principal, action, address)))
-            add(accesses, access(Kind.LOGIN, AuditActor.of(principal, address), action, AuditResource.CLUSTER));
+            add(accesses,
+                    access(Kind.LOGIN, AuditActor.of(principal, address), action, AuditResource.CLUSTER));
     }
 
     @Override
@@ -154,8 +156,9 @@ public final class AuditRecorder implements ClientAudit {
     /** Queues the number of events that were lost since the last report, once there is room. On the writers' shard. */
     void reportLosses() {
         long count = unreportedLosses();
-        if (count > 0 && changes.offer(json(AuditEntry.loss(AuditResource.broker(nodeId), count, Result.FAILURE,
-                "The broker had no room for further events."))))
+        if (count > 0
+                && changes.offer(json(AuditEntry.loss(AuditResource.broker(nodeId), count, Result.FAILURE,
+                        "The broker had no room for further events."))))
             reportedLost.addAndGet(count);
     }
 

@@ -139,7 +139,8 @@ public final class AuditService implements BrokerService {
     }
 
     private void addTo(MetricPage page) {
-        page.counter("tidemark_audit_events_written_total", "Events that this broker has written to the audit topic.")
+        page.counter("tidemark_audit_events_written_total",
+                "Events that this broker has written to the audit topic.")
                 .add(context.written());
         page.counter("tidemark_audit_write_failures_total", "Failed attempts to write to the audit topic.")
                 .add(context.failures());
@@ -150,7 +151,8 @@ public final class AuditService implements BrokerService {
                 .add(recorder.map(AuditRecorder::queued).orElse(0L));
         page.counter("tidemark_audit_events_lost_total", "Events for which this broker's memory had no room.")
                 .add(recorder.map(AuditRecorder::lost).orElse(0L));
-        page.counter("tidemark_audit_events_summarized_total", "Repeated refusals and failures that were only counted.")
+        page.counter("tidemark_audit_events_summarized_total",
+                "Repeated refusals and failures that were only counted.")
                 .add(recorder.map(AuditRecorder::summarized).orElse(0L));
     }
 
@@ -164,7 +166,8 @@ public final class AuditService implements BrokerService {
             return;
         CountDownLatch reported = new CountDownLatch(1);
         broker.forwarding().reportAudit(AuditReport.newBuilder().setUnwritten(
-                AuditReport.Unwritten.newBuilder().setBrokerId(context.nodeId()).setCount(recorder.get().unwritten()))
+                AuditReport.Unwritten.newBuilder().setBrokerId(context.nodeId())
+                        .setCount(recorder.get().unwritten()))
                 .build(),
                 reported::countDown);
         if (!reported.await(FLUSH_MS, TimeUnit.MILLISECONDS))

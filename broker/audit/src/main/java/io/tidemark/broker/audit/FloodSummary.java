@@ -46,7 +46,8 @@ final class FloodSummary {
     }
 
     private static AuditEntry various(AuditEntry entry, AuditActor actor) {
-        return AuditEntry.of(entry.kind(), actor, "Various", AuditResource.CLUSTER).withOutcome(entry.outcome(),
+        return AuditEntry.of(entry.kind(), actor, "Various", AuditResource.CLUSTER).withOutcome(
+                entry.outcome(),
                 "There were too many different events to record each.");
     }
 

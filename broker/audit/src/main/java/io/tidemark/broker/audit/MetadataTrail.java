@@ -82,7 +82,8 @@ final class MetadataTrail {
     private Optional<Term> term() {
         return context.partition(AuditTopic.METADATA_PARTITION).flatMap(id -> Optional
                 .ofNullable(context.image().topics().partition(id.topicId(), id.partition()))
-                .filter(each -> each.leader() == context.nodeId()).map(each -> new Term(id, each.leaderEpoch())));
+                .filter(each -> each.leader() == context.nodeId())
+                .map(each -> new Term(id, each.leaderEpoch())));
     }
 
     private void load(Term term) {
@@ -95,7 +96,8 @@ final class MetadataTrail {
     /** Events that retention has removed are not lost. */
     private static AuditPosition beforeQueue(AuditImage audit) {
         return new AuditPosition(0,
-                (audit.queued().isEmpty() ? audit.nextSequence() : audit.queued().getFirst().getFirstSequence()) - 1);
+                (audit.queued().isEmpty() ? audit.nextSequence()
+                        : audit.queued().getFirst().getFirstSequence()) - 1);
     }
 
     /** Returns the next events after a position, with a report for each gap in their sequences. */
@@ -128,8 +130,9 @@ final class MetadataTrail {
         if (count <= 0)
             return last;
         AuditPosition end = new AuditPosition(last.epoch(), nextSequence - 1);
-        AuditEntry loss = AuditEntry.loss(AuditResource.CLUSTER, count, Result.FAILURE, "Changes of the metadata"
-                + " are missing: the audit topic was deleted, has lost records, or took no writes for too long.");
+        AuditEntry loss = AuditEntry.loss(AuditResource.CLUSTER, count, Result.FAILURE,
+                "Changes of the metadata"
+                        + " are missing: the audit topic was deleted, has lost records, or took no writes for too long.");
         long nowMs = context.clock().wallMs();
         records.add(TrailRecords.of(nowMs, AuditJson.write(new AuditEvent(end + "-lost", image.clusterId(),
                 context.nodeId(), Instant.ofEpochMilli(nowMs), loss)), end));
@@ -172,7 +175,8 @@ final class MetadataTrail {
         Shard shard = context.shard();
         controller.accept(
                 AuditReport.newBuilder().setWritten(
-                        AuditReport.Written.newBuilder().setEpoch(written.epoch()).setSequence(written.sequence()))
+                        AuditReport.Written.newBuilder().setEpoch(written.epoch())
+                                .setSequence(written.sequence()))
                         .build(),
                 () -> shard.dispatch(() -> shard.schedule(TrailContext.RETRY_MS, () -> isConfirming = false),
                         () -> {}));

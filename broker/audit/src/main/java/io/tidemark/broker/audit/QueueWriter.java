@@ -25,7 +25,8 @@ final class QueueWriter {
     private boolean isBusy;
 
     /** @param producerIds passes on a new id, or a negative number, on any thread */
-    QueueWriter(EventQueue queue, BrokerClient client, TrailContext context, Consumer<LongConsumer> producerIds) {
+    QueueWriter(EventQueue queue, BrokerClient client, TrailContext context,
+            Consumer<LongConsumer> producerIds) {
         this.queue = queue;
         this.client = client;
         this.context = context;
@@ -62,7 +63,8 @@ final class QueueWriter {
             return;
         }
         client.write(partition, session, records,
-                (isInDoubt, _) -> isInDoubt && context.partition(queue.partition).equals(Optional.of(partition)),
+                (isInDoubt, _) -> isInDoubt
+                        && context.partition(queue.partition).equals(Optional.of(partition)),
                 outcome -> onWritten(outcome, records.size()));
     }
 

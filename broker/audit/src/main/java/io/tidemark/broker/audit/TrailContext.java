@@ -71,7 +71,8 @@ final class TrailContext {
     void onFailure(int partition, String why, Runnable resume) {
         failures.increment();
         if (++failuresInARow[partition] >= FAILURES_TO_WARN && warnings.admit(partition).isPresent())
-            LOG.warn("Failed to write audit events to {}-{}, and will try again: {}", AuditTopic.NAME, partition,
+            LOG.warn("Failed to write audit events to {}-{}, and will try again: {}", AuditTopic.NAME,
+                    partition,
                     why);
         shard.schedule(RETRY_MS, resume);
     }

@@ -38,13 +38,15 @@ record TrailEndReader(TrailContext context, Peers peers) {
         ListOffsetsRequestData request = new ListOffsetsRequestData()
                 .setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID)
                 .setTopics(List.of(new ListOffsetsTopic().setName(partition.topic())
-                        .setPartitions(List.of(new ListOffsetsPartition().setPartitionIndex(partition.partition())
-                                .setCurrentLeaderEpoch(leaderEpoch)
-                                .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP)))));
+                        .setPartitions(
+                                List.of(new ListOffsetsPartition().setPartitionIndex(partition.partition())
+                                        .setCurrentLeaderEpoch(leaderEpoch)
+                                        .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP)))));
         Search search = new Search(this, partition, leaderEpoch, done, failed);
         send(LIST_OFFSETS_VERSION, request, failed, response -> {
             var found = ((ListOffsetsResponseData) response).topics().getFirst().partitions().getFirst();
-            return found.errorCode() == Errors.NONE.code() ? () -> search.before(found.offset(), found.offset())
+            return found.errorCode() == Errors.NONE.code()
+                    ? () -> search.before(found.offset(), found.offset())
                     : () -> failed.accept(Errors.forCode(found.errorCode()).name());
         });
     }
@@ -53,11 +55,13 @@ record TrailEndReader(TrailContext context, Peers peers) {
     private void send(short version, ApiMessage request, Consumer<String> failed,
             Function<ApiMessage, Runnable> parse) {
         peers.send(context.nodeId(), version, request, TIMEOUT_MS, response -> context.shard()
-                .dispatch(response == null ? () -> failed.accept("no response") : parse.apply(response), () -> {}));
+                .dispatch(response == null ? () -> failed.accept("no response") : parse.apply(response),
+                        () -> {}));
     }
 
     /** Reads backwards, since an operator may have appended a transaction marker after the last event. */
-    private record Search(TrailEndReader reader, TopicIdPartition partition, int leaderEpoch, Consumer<End> done,
+    private record Search(TrailEndReader reader, TopicIdPartition partition, int leaderEpoch,
+            Consumer<End> done,
             Consumer<String> failed) {
         void before(long offset, long endOffset) {
             if (offset == 0) {
@@ -71,7 +75,8 @@ record TrailEndReader(TrailContext context, Peers peers) {
         }
 
         private Runnable next(@Nullable PartitionData fetched, long endOffset) {
-            Errors error = fetched == null ? Errors.THROTTLING_QUOTA_EXCEEDED : Errors.forCode(fetched.errorCode());
+            Errors error = fetched == null ? Errors.THROTTLING_QUOTA_EXCEEDED
+                    : Errors.forCode(fetched.errorCode());
             if (error == Errors.OFFSET_OUT_OF_RANGE)
                 return () -> done.accept(new End(endOffset, Optional.empty()));
             if (fetched == null || error != Errors.NONE)

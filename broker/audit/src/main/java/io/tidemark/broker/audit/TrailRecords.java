@@ -30,7 +30,8 @@ final class TrailRecords {
     }
 
     static Optional<AuditPosition> position(Header[] headers) {
-        return Stream.of(headers).filter(each -> each.key().equals(POSITION) && each.value() != null).findFirst()
+        return Stream.of(headers).filter(each -> each.key().equals(POSITION) && each.value() != null)
+                .findFirst()
                 .flatMap(each -> AuditPosition.parse(new String(each.value(), StandardCharsets.UTF_8)));
     }
 }

@@ -35,14 +35,16 @@ final class TrailWriters {
 
     private BrokerClient newClient() {
         clients.add(
-                new BrokerClient(context.shard(), context.clock(), context::image, peers.get(), WRITE_TIMEOUT_MS));
+                new BrokerClient(context.shard(), context.clock(), context::image, peers.get(),
+                        WRITE_TIMEOUT_MS));
         return clients.getLast();
     }
 
     /** Writes the events of this node too. */
     void add(AuditRecorder recorder, long intervalMs, Consumer<LongConsumer> producerIds) {
         polls.add(recorder::reportLosses);
-        recorder.queues().forEach(each -> polls.add(new QueueWriter(each, newClient(), context, producerIds)::poll));
+        recorder.queues()
+                .forEach(each -> polls.add(new QueueWriter(each, newClient(), context, producerIds)::poll));
         every(SUMMARY_MS, recorder::endSummaries);
         every(intervalMs, recorder::endInterval);
     }

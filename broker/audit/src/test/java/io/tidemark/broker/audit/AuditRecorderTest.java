@@ -33,7 +33,8 @@ class AuditRecorderTest {
     private static final Uuid ORDERS = new Uuid(1, 1);
     private static final InetAddress HOST = InetAddress.ofLiteral("10.1.2.3");
 
-    private record Client(KafkaPrincipal principal, InetAddress remoteAddress, int remotePort, String listenerName,
+    private record Client(KafkaPrincipal principal, InetAddress remoteAddress, int remotePort,
+            String listenerName,
             String library, boolean isDelegated) implements ClientFacts {
         Client(String user, String listener) {
             this(new KafkaPrincipal("User", user), HOST, 1, listener, "", false);
@@ -110,7 +111,8 @@ class AuditRecorderTest {
     void aLoginIsRecordedOncePerIntervalAndAFailedOneNamesItsUser() {
         for (int i = 0; i < 3; i++) {
             recorder.onLogin(new KafkaPrincipal("User", "ann"), HOST, ClientAudit.KAFKA_LOGIN);
-            recorder.onFailedLogin(new Objection("wrong password", "wrong", "bob"), HOST, ClientAudit.HTTP_LOGIN);
+            recorder.onFailedLogin(new Objection("wrong password", "wrong", "bob"), HOST,
+                    ClientAudit.HTTP_LOGIN);
         }
         recorder.endSummaries();
 

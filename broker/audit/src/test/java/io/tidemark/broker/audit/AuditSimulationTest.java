@@ -60,7 +60,8 @@ class AuditSimulationTest {
                 case 2, 3 -> world.elect(world.random.nextInt(2), anyBroker(world));
                 case 4 -> world.replaceController();
                 case 5 -> world.isStalled = world.random.oneIn(3);
-                default -> {}
+                default -> {
+                }
             }
             world.runForMs(world.random.nextInt(world.random.oneIn(3) ? 2_000 : 150));
         }
@@ -77,7 +78,8 @@ class AuditSimulationTest {
 
             List<AuditEvent> events = world.events(AuditTopic.METADATA_PARTITION);
             assertThat(groups(events)).isEqualTo(changed);
-            assertThat(events).hasSameSizeAs(changed).allMatch(each -> each.entry().actor().equals(AuditWorld.ANN));
+            assertThat(events).hasSameSizeAs(changed)
+                    .allMatch(each -> each.entry().actor().equals(AuditWorld.ANN));
         });
     }
 

@@ -71,7 +71,8 @@ final class AuditWorld {
             shard = process.shard("metadata");
             recorder = new AuditRecorder(id, "BROKERS", scheduler.clock(), random);
             shard.execute(() -> {
-                TrailWriters writers = new TrailWriters(new TrailContext(id, shard, scheduler.clock(), () -> known),
+                TrailWriters writers = new TrailWriters(
+                        new TrailContext(id, shard, scheduler.clock(), () -> known),
                         () -> AuditWorld.this::send, AuditWorld.this::report);
                 writers.add(recorder, 600_000, ids -> ids.accept(nextId++));
                 writers.every(30, () -> known = random.oneIn(isCalm ? 1 : 4) ? image : known);
@@ -221,19 +222,23 @@ final class AuditWorld {
         switch (request) {
             case ProduceRequestData produce -> produce(brokerId, produce.topicData().iterator().next(),
                     error -> respond.accept(
-                            ProduceMessages.response(new PartitionProduceResponse().setErrorCode(error.code()))));
+                            ProduceMessages
+                                    .response(new PartitionProduceResponse().setErrorCode(error.code()))));
             case ListOffsetsRequestData list -> respond.accept(new ListOffsetsResponseData()
                     .setTopics(List.of(new ListOffsetsTopicResponse().setPartitions(List.of(
-                            new ListOffsetsPartitionResponse().setOffset(metadata.highWatermark()).setErrorCode(
-                                    check(brokerId, topicId, metadata,
-                                            list.topics().getFirst().partitions().getFirst().currentLeaderEpoch())
-                                            .code()))))));
+                            new ListOffsetsPartitionResponse().setOffset(metadata.highWatermark())
+                                    .setErrorCode(
+                                            check(brokerId, topicId, metadata,
+                                                    list.topics().getFirst().partitions().getFirst()
+                                                            .currentLeaderEpoch())
+                                                    .code()))))));
             case FetchRequestData fetch -> {
                 FetchTopic topic = fetch.topics().getFirst();
                 FetchPartition wanted = topic.partitions().getFirst();
                 respond.accept(new FetchResponseData().setResponses(List.of(new FetchableTopicResponse()
                         .setPartitions(List.of(metadata.fetch(wanted.fetchOffset()).setErrorCode(
-                                check(brokerId, topic.topicId(), metadata, wanted.currentLeaderEpoch()).code()))))));
+                                check(brokerId, topic.topicId(), metadata, wanted.currentLeaderEpoch())
+                                        .code()))))));
             }
             default -> throw new AssertionError(request);
         }
@@ -250,7 +255,8 @@ final class AuditWorld {
         PartitionProduceData data = topic.partitionData().getFirst();
         ModelPartition partition = partitions.get(data.index());
         int epoch = partition.leaderEpoch;
-        Errors error = isStalled ? Errors.NOT_ENOUGH_REPLICAS : check(brokerId, topic.topicId(), partition, epoch);
+        Errors error = isStalled ? Errors.NOT_ENOUGH_REPLICAS
+                : check(brokerId, topic.topicId(), partition, epoch);
         if (error == Errors.NONE)
             error = partition.append((MemoryRecords) data.records());
         if (error != Errors.NONE) {

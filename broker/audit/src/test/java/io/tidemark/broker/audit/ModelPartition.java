@@ -54,7 +54,8 @@ final class ModelPartition {
             return AppendCondition.NOT_MET;
         MutableRecordBatch batch = records.batches().iterator().next();
         if (batch.hasProducerId() && log.stream().map(each -> each.batch().firstBatch()).anyMatch(
-                each -> each.producerId() == batch.producerId() && each.baseSequence() == batch.baseSequence()))
+                each -> each.producerId() == batch.producerId()
+                        && each.baseSequence() == batch.baseSequence()))
             return Errors.NONE;
         long end = endOffset() + batch.countOrNull();
         batch.setLastOffset(end - 1);

@@ -246,9 +246,11 @@ sealed class AccessControl implements Authorization permits PluginAccessControl 
             // A plug-in keeps its ACLs itself, so the controller commits no event about them.
             boolean isOfPlugin = plugin().isPresent() && PluginAcls.KEYS.contains(key);
             ClusterImage before = images.get();
-            next.handle(permitted, new AuditedResponder<>(responder, changes.requested(permitted.body()).toList(),
-                    response -> changes.completed(permitted.body(), response, before),
-                    each -> audit.record(actor, key.name, isOfPlugin ? new AuditDraft(each.entry(), false) : each)));
+            next.handle(permitted,
+                    new AuditedResponder<>(responder, changes.requested(permitted.body()).toList(),
+                            response -> changes.completed(permitted.body(), response, before),
+                            each -> audit.record(actor, key.name,
+                                    isOfPlugin ? new AuditDraft(each.entry(), false) : each)));
         }
     }
 

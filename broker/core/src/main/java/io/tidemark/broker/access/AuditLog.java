@@ -82,7 +82,8 @@ public final class AuditLog {
             if (others > 0)
                 refusals.accept(others + " more requests were refused, for too many causes to log each");
             String line = "%s from %s was refused: %s%s".formatted(request, entry.actor().address(),
-                    entry.reason(), repeats == 0 ? "" : ", and " + repeats + " times more since the last line");
+                    entry.reason(),
+                    repeats == 0 ? "" : ", and " + repeats + " times more since the last line");
             refusals.accept(Printable.of(line, MAX_REFUSAL_CHARS));
         });
     }

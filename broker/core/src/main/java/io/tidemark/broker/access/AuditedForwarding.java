@@ -27,7 +27,8 @@ record AuditedForwarding(Forwarding controllers, AuditLog audit) implements Forw
     @Override
     public void forward(ApiKeys key, short version, ApiMessage body, String principal, long timeoutMs,
             Consumer<Outcome<ApiMessage>> done) {
-        controllers.forward(key, version, body, principal, timeoutMs, logging(AuditActor.CLUSTER, body, done));
+        controllers.forward(key, version, body, principal, timeoutMs,
+                logging(AuditActor.CLUSTER, body, done));
     }
 
     @Override

@@ -17,7 +17,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * @param completed returns those that only the response names
  */
 record AuditedResponder<R extends ApiMessage>(Responder<R> responder, List<AuditDraft> requested,
-        Function<R, Stream<AuditDraft>> completed, Consumer<AuditDraft> audit) implements ForwardingResponder<R> {
+        Function<R, Stream<AuditDraft>> completed,
+        Consumer<AuditDraft> audit) implements ForwardingResponder<R> {
     static final String NO_RESPONSE = "The request got no response.";
 
     @Override

@@ -39,7 +39,8 @@ public interface Authorization extends RequestFilter {
             throw new IllegalArgumentException("ACLs must not decide in place of the configured plug-in");
         return AccessSettings.of(config)
                 .map(settings -> StandardAuthorizer.of(settings, images.get()))
-                .<Authorization>map(authorizer -> new AccessControl(authorizer, images, new AuditLog(clock, trail)))
+                .<Authorization>map(
+                        authorizer -> new AccessControl(authorizer, images, new AuditLog(clock, trail)))
                 .orElseGet(NoAuthorizer::new);
     }
 

@@ -81,10 +81,11 @@ final class ChangeResult {
                     + (request.ownerPrincipalName() == null ? "its own" : request.ownerPrincipalName()));
         return ofToken(response.tokenId(), response.errorCode(),
                 "token %s of %s:%s, renewers %s, expires %s".formatted(response.tokenId(),
-                response.principalType(), response.principalName(),
-                request.renewers().stream().map(each -> each.principalType() + ":" + each.principalName())
-                        .toList(),
-                Instant.ofEpochMilli(response.expiryTimestampMs())));
+                        response.principalType(), response.principalName(),
+                        request.renewers().stream()
+                                .map(each -> each.principalType() + ":" + each.principalName())
+                                .toList(),
+                        Instant.ofEpochMilli(response.expiryTimestampMs())));
     }
 
     private static Stream<AuditDraft> changedToken(byte[] hmac, short error, long expiryMs,

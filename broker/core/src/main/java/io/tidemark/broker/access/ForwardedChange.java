@@ -100,7 +100,8 @@ public final class ForwardedChange<Q extends ApiMessage> implements AuditRule<Q>
                 it.resources().stream().map(ForwardedChange::configs);
             case AlterClientQuotasRequestData it when !it.validateOnly() ->
                 it.entries().stream().map(entry -> change(quotaOf(entry.entity().stream()
-                        .map(each -> new QuotaEntity.Part(each.entityType(), each.entityName()))), quota(entry)));
+                        .map(each -> new QuotaEntity.Part(each.entityType(), each.entityName()))),
+                        quota(entry)));
             case UpdateFeaturesRequestData it when !it.validateOnly() ->
                 it.featureUpdates().stream().map(each -> change(AuditResource.feature(each.feature()),
                         each.feature() + "=" + each.maxVersionLevel()));
@@ -126,7 +127,8 @@ public final class ForwardedChange<Q extends ApiMessage> implements AuditRule<Q>
             return draft;
         return new AuditDraft(draft.entry(), false).withValues(Map.of(),
                 resource.configs().stream().filter(each -> each.value() != null)
-                        .collect(Collectors.toMap(each -> each.name(), each -> each.value(), (_, later) -> later)));
+                        .collect(Collectors.toMap(each -> each.name(), each -> each.value(),
+                                (_, later) -> later)));
     }
 
     private static AuditDraft config(byte type, String name, List<String> keys) {

@@ -66,7 +66,8 @@ record GuardedOperations(NodeOperations operations, Supplier<ClusterImage> image
         AuditActor actor = AuditActor.of(admission.client().principal(), admission.client().host());
         NodeStatusResponse own = operations.ownStatus().get();
         NodeOperations.run(connection,
-                admission.permitted().stream().<Requested<?>>map(each -> audited(actor, each)).toList(), responder,
+                admission.permitted().stream().<Requested<?>>map(each -> audited(actor, each)).toList(),
+                responder,
                 results -> respond.accept(() -> response(admission, own, results)));
     }
 
@@ -87,7 +88,8 @@ record GuardedOperations(NodeOperations operations, Supplier<ClusterImage> image
 
     private void record(AuditActor actor, OperationAudit<?> rule, AuditDraft event,
             Optional<List<Message>> result) {
-        AuditDraft ended = result.map(parts -> event.withErrors(parts.stream().flatMap(rule.errors()).toList()))
+        AuditDraft ended = result
+                .map(parts -> event.withErrors(parts.stream().flatMap(rule.errors()).toList()))
                 .orElseGet(() -> event.withOutcome(Result.UNKNOWN, AuditedResponder.NO_RESPONSE));
         if (rule.period().isZero())
             audit.record(actor, rule.action(), ended);

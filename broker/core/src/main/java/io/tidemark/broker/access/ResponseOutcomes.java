@@ -59,7 +59,8 @@ final class ResponseOutcomes {
     static List<AuditDraft> apply(List<AuditDraft> requested, ApiMessage response) {
         ResponseOutcomes outcomes = new ResponseOutcomes(response);
         return IntStream.range(0, requested.size())
-                .mapToObj(i -> requested.get(i).withErrors(outcomes.of(i, requested.get(i).entry()))).toList();
+                .mapToObj(i -> requested.get(i).withErrors(outcomes.of(i, requested.get(i).entry())))
+                .toList();
     }
 
     private List<ApiError> of(int index, AuditEntry change) {
@@ -92,9 +93,11 @@ final class ResponseOutcomes {
             case CreatePartitionsResponseData it ->
                 it.results().forEach(each -> addTopic(each.name(), each.errorCode(), each.errorMessage()));
             case DeleteTopicsResponseData it -> it.responses()
-                    .forEach(each -> Stream.of(each.name(), each.topicId().toString()).filter(Objects::nonNull)
-                            .forEach(name -> addTopic(name, each.errorCode(), each.errorMessage())));
-            default -> {}
+                    .forEach(
+                            each -> Stream.of(each.name(), each.topicId().toString()).filter(Objects::nonNull)
+                                    .forEach(name -> addTopic(name, each.errorCode(), each.errorMessage())));
+            default -> {
+            }
         }
     }
 
@@ -115,12 +118,15 @@ final class ResponseOutcomes {
                         }));
             }
             case DeleteRecordsResponseData it -> it.topics().forEach(
-                    topic -> topic.partitions().forEach(each -> addTopic(topic.name(), each.errorCode(), null)));
+                    topic -> topic.partitions()
+                            .forEach(each -> addTopic(topic.name(), each.errorCode(), null)));
             case AlterReplicaLogDirsResponseData it -> it.results().forEach(topic -> topic.partitions()
                     .forEach(each -> addTopic(topic.topicName(), each.errorCode(), null)));
             case WriteTxnMarkersResponseData it -> it.markers().forEach(marker -> marker.topics().forEach(
-                    topic -> topic.partitions().forEach(each -> addTopic(topic.name(), each.errorCode(), null))));
-            default -> {}
+                    topic -> topic.partitions()
+                            .forEach(each -> addTopic(topic.name(), each.errorCode(), null))));
+            default -> {
+            }
         }
     }
 
@@ -139,22 +145,26 @@ final class ResponseOutcomes {
             case UpdateFeaturesResponseData it -> {
                 addOverall(it.errorCode(), it.errorMessage());
                 it.results().forEach(
-                        each -> add(AuditResource.feature(each.feature()), each.errorCode(), each.errorMessage()));
+                        each -> add(AuditResource.feature(each.feature()), each.errorCode(),
+                                each.errorMessage()));
             }
             case CreateAclsResponseData it ->
                 it.results().forEach(each -> addNext(each.errorCode(), each.errorMessage()));
             case DeleteAclsResponseData it ->
                 it.filterResults().forEach(each -> addNext(each.errorCode(), each.errorMessage()));
             case AlterUserScramCredentialsResponseData it -> it.results()
-                    .forEach(each -> add(AuditResource.user(each.user()), each.errorCode(), each.errorMessage()));
-            default -> {}
+                    .forEach(each -> add(AuditResource.user(each.user()), each.errorCode(),
+                            each.errorMessage()));
+            default -> {
+            }
         }
     }
 
     private void addOfGroups(ApiMessage response) {
         switch (response) {
             case DeleteGroupsResponseData it ->
-                it.results().forEach(each -> add(AuditResource.group(each.groupId()), each.errorCode(), null));
+                it.results()
+                        .forEach(each -> add(AuditResource.group(each.groupId()), each.errorCode(), null));
             case OffsetDeleteResponseData it -> {
                 addOverall(it.errorCode(), null);
                 it.topics().forEach(topic -> topic.partitions()
@@ -167,9 +177,11 @@ final class ResponseOutcomes {
             }
             case DeleteShareGroupOffsetsResponseData it -> {
                 addOverall(it.errorCode(), it.errorMessage());
-                it.responses().forEach(each -> addTopic(each.topicName(), each.errorCode(), each.errorMessage()));
+                it.responses()
+                        .forEach(each -> addTopic(each.topicName(), each.errorCode(), each.errorMessage()));
             }
-            default -> {}
+            default -> {
+            }
         }
     }
 
@@ -179,7 +191,8 @@ final class ResponseOutcomes {
             case RemoveRaftVoterResponseData it -> addOverall(it.errorCode(), it.errorMessage());
             case UnregisterBrokerResponseData it -> addOverall(it.errorCode(), it.errorMessage());
             case UnregisterControllerResponseData it -> addOverall(it.errorCode(), it.errorMessage());
-            default -> {}
+            default -> {
+            }
         }
     }
 }

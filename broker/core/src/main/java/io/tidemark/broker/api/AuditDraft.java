@@ -42,7 +42,8 @@ public record AuditDraft(AuditEntry entry, boolean isInMetadata) {
     public static AuditDraft ofGroup(String group, String topic, String summary) {
         // A small request with many topics must not repeat a long id in full.
         return change(AuditResource.group(group),
-                "group " + Printable.of(group, AuditLimits.NARROW.maxChars()) + ", " + summary).inTopic(topic);
+                "group " + Printable.of(group, AuditLimits.NARROW.maxChars()) + ", " + summary)
+                .inTopic(topic);
     }
 
     public AuditDraft inMetadata() {

@@ -29,12 +29,14 @@ public record OperationAudit<Q>(String action, Function<Q, Stream<AuditDraft>> e
         return new OperationAudit<>(action, events, Duration.ZERO, _ -> Stream.empty());
     }
 
-    public static <Q> OperationAudit<Q> oncePer(Duration period, String action, Function<Q, AuditDraft> event) {
+    public static <Q> OperationAudit<Q> oncePer(Duration period, String action,
+            Function<Q, AuditDraft> event) {
         return new OperationAudit<>(action, event.andThen(Stream::of), period, _ -> Stream.empty());
     }
 
     /** Returns this rule for an operation whose result can report errors. */
-    public <P extends Message> OperationAudit<Q> withErrors(Class<P> type, Function<P, Stream<ApiError>> find) {
+    public <P extends Message> OperationAudit<Q> withErrors(Class<P> type,
+            Function<P, Stream<ApiError>> find) {
         return new OperationAudit<>(action, events, period,
                 part -> type.isInstance(part) ? find.apply(type.cast(part)) : Stream.empty());
     }

@@ -72,7 +72,8 @@ public final class RequestedScrubs {
                 OperationRule.requiring(
                         (_, client) -> client.mayOnCluster(AclOperation.CLUSTER_ACTION) ? List.of(describe)
                                 : List.of(AccessRight.onCluster(AclOperation.ALTER), describe)),
-                OperationAudit.each("Scrub", this::auditEvents), call -> progress(call.arguments(), status -> {
+                OperationAudit.each("Scrub", this::auditEvents),
+                call -> progress(call.arguments(), status -> {
                     if (status == null)
                         call.closeConnection();
                     else

@@ -93,8 +93,10 @@ class AuditLogTest {
     void eachChangeHasItsOutcomeAndTheTrailGetsThoseThatTheMetadataLacks() {
         CreateTopicsRequestData request = new CreateTopicsRequestData();
         CreateTopicsResponseData response = new CreateTopicsResponseData();
-        List.of("good", "bad", "late").forEach(each -> request.topics().add(new CreatableTopic().setName(each)));
-        Map.of("good", Errors.NONE, "bad", Errors.INVALID_REPLICATION_FACTOR, "late", Errors.REQUEST_TIMED_OUT)
+        List.of("good", "bad", "late")
+                .forEach(each -> request.topics().add(new CreatableTopic().setName(each)));
+        Map.of("good", Errors.NONE, "bad", Errors.INVALID_REPLICATION_FACTOR, "late",
+                Errors.REQUEST_TIMED_OUT)
                 .forEach((name, error) -> response.topics().add(new CreatableTopicResult().setName(name)
                         .setErrorCode(error.code()).setErrorMessage(null)));
 

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 
 class AuditTopicRightsTest {
     private static final NodeConfig CONFIG = NodeConfigs.of("allow.everyone.if.no.acl.found=true",
-            "super.users=User:root", "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+            "super.users=User:root",
+            "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
 
     private ClusterImage image = ClusterImage.EMPTY;
 
@@ -43,7 +44,8 @@ class AuditTopicRightsTest {
         return Stream.of(AclOperation.DESCRIBE, AclOperation.READ, AclOperation.WRITE, AclOperation.DELETE,
                 AclOperation.ALTER_CONFIGS)
                 .filter(each -> authorization.isAllowed(new KafkaPrincipal("User", user),
-                        InetAddress.getLoopbackAddress(), new AccessRight(each, ResourceType.TOPIC, AuditTopic.NAME)))
+                        InetAddress.getLoopbackAddress(),
+                        new AccessRight(each, ResourceType.TOPIC, AuditTopic.NAME)))
                 .toList();
     }
 
@@ -60,7 +62,8 @@ class AuditTopicRightsTest {
     @Test
     void anAclWithItsNameGivesAllButWriteUnlessAWildcardDenies() {
         add(Acls.allow("User:ann", AclOperation.ALL, AuditTopic.NAME));
-        add(Acls.allow("User:ann", AclOperation.DELETE, "*").setPermissionType(AclPermissionType.DENY.code()));
+        add(Acls.allow("User:ann", AclOperation.DELETE, "*")
+                .setPermissionType(AclPermissionType.DENY.code()));
 
         assertThat(rightsOf("ann")).containsExactly(AclOperation.DESCRIBE, AclOperation.READ,
                 AclOperation.ALTER_CONFIGS);
@@ -68,7 +71,8 @@ class AuditTopicRightsTest {
 
     @Test
     void brokersNeedNoAcl() {
-        assertThat(rightsOf("node")).containsExactly(AclOperation.DESCRIBE, AclOperation.READ, AclOperation.WRITE);
+        assertThat(rightsOf("node")).containsExactly(AclOperation.DESCRIBE, AclOperation.READ,
+                AclOperation.WRITE);
     }
 
     @Test

@@ -24,7 +24,8 @@ public final class OperationClient {
 
     public OperationClient(NodeOperations operations, ClusterImage image, Clock clock,
             Consumer<String> audit) {
-        guarded = new GuardedOperations(operations, () -> image, new AuditLog(clock, AuditSink.NONE, audit, audit));
+        guarded = new GuardedOperations(operations, () -> image,
+                new AuditLog(clock, AuditSink.NONE, audit, audit));
     }
 
     /** Asks a service for its part of the cluster's status, without access control. */

@@ -30,7 +30,8 @@ public record HttpEnvironment(NodeConfig config, Clock clock, Randomness randomn
     }
 
     void logRefusal(Objection objection, InetAddress client) {
-        security.refusals().add("http: " + objection.kind(), client, "on http.listener, " + objection.sentence());
+        security.refusals().add("http: " + objection.kind(), client,
+                "on http.listener, " + objection.sentence());
         // Many clients send their password only after they were asked for it.
         if (!objection.kind().equals(NO_LOGIN))
             security.audit().onFailedLogin(objection, client, ClientAudit.HTTP_LOGIN);

@@ -89,7 +89,8 @@ final class HttpLogins {
         Optional<String> user = CredentialCheck.userOf(header);
         if (user.isPresent() && !guesses.tryAdd(source, user.get(), guess)) {
             node.logRefusal(new Objection("too many attempts",
-                    "it has sent too many wrong passwords, the last one for User:" + user.get(), user.get()), client);
+                    "it has sent too many wrong passwords, the last one for User:" + user.get(), user.get()),
+                    client);
             return CompletableFuture.failedFuture(new HttpRefusal(HttpResponseStatus.TOO_MANY_REQUESTS,
                     "Too many wrong passwords for this user from this address; try again in five minutes."));
         }

@@ -54,7 +54,8 @@ final class DeletedTopicAccess {
                 + UuidValues.toUuid(request.getTopicId());
         return Stream.of(AuditDraft.change(AuditResource.topic(request.getTopic()),
                 request.hasPurgeBecause() ? "purges topic " + topic
-                : "undeletes topic " + topic + " as "
-                        + Printable.of(request.getUndeleteAs(), MAX_NAME_CHARS)).inMetadata());
+                        : "undeletes topic " + topic + " as "
+                                + Printable.of(request.getUndeleteAs(), MAX_NAME_CHARS))
+                .inMetadata());
     }
 }

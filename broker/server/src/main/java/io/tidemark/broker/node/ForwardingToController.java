@@ -99,7 +99,8 @@ record ForwardingToController(Shard shard, CallSender client) implements Forward
 
     @Override
     public void reportAudit(AuditReport report, Runnable done) {
-        ForwardRequest request = ForwardRequest.newBuilder().setApiKey(NodeStatusApi.KEY).setAuditReport(report)
+        ForwardRequest request = ForwardRequest.newBuilder().setApiKey(NodeStatusApi.KEY)
+                .setAuditReport(report)
                 .build();
         shard.dispatch(() -> client.forward(request, AUDIT_TIMEOUT_MS, _ -> done.run()), done);
     }

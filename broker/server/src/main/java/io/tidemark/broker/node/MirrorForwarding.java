@@ -42,7 +42,8 @@ record MirrorForwarding(Shard shard, ForwardingToController.CallSender client, S
     }
 
     @Override
-    public void submitFor(AuditActor actor, String mirror, MirrorChange change, Consumer<MirrorResponse> done) {
+    public void submitFor(AuditActor actor, String mirror, MirrorChange change,
+            Consumer<MirrorResponse> done) {
         MirrorRequest body = MirrorRequest.newBuilder().setName(mirror).setChange(change).build();
         if (body.getSerializedSize() > MAX_BYTES) {
             done.accept(refused(Errors.MESSAGE_TOO_LARGE, "One change of a mirror may have " + MAX_BYTES

@@ -56,7 +56,8 @@ public record DisconnectService(ClientNetwork network) implements BrokerService 
         return request.getDryRun() ? Stream.empty()
                 : Stream.of(AuditDraft.change(AuditResource.CLUSTER,
                         "disconnects the clients with principal '%s', address '%s' and client id '%s'"
-                        .formatted(request.getPrincipal(), request.getAddress(), request.getClientId())));
+                                .formatted(request.getPrincipal(), request.getAddress(),
+                                        request.getClientId())));
     }
 
     /** Spares the caller's connection, which must carry the response. */

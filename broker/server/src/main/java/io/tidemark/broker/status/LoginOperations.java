@@ -33,7 +33,8 @@ public final class LoginOperations {
     public static NodeOperation<CallerRequest> describeCaller(NodeConfig config) {
         Set<KafkaPrincipal> superUsers = AccessSettings.of(config).map(AccessSettings::superUsers)
                 .orElse(Set.of());
-        return NodeOperation.of(NodeCall.DESCRIBE_CALLER, OperationRule.<CallerRequest>onCluster().showingAll(),
+        return NodeOperation.of(NodeCall.DESCRIBE_CALLER,
+                OperationRule.<CallerRequest>onCluster().showingAll(),
                 OperationAudit.none(), (connection, _) -> {
                     KafkaPrincipal principal = AccessSettings.plain(connection.principal());
                     return CompletableFuture.completedFuture(CallerResult.newBuilder()

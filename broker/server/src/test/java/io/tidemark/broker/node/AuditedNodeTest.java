@@ -92,7 +92,8 @@ class AuditedNodeTest {
                 offsets.topic.num.partitions=1
                 log.dirs=%5$s
                 """.formatted(clientPort, controllerPort, brokerPort,
-                LOGIN.formatted("admin", "admin", " user_admin=\"admin\" user_ann=\"ann\""), root.resolve("data")));
+                LOGIN.formatted("admin", "admin", " user_admin=\"admin\" user_ann=\"ann\""),
+                root.resolve("data")));
         node = new Node(new ConfigLoader(OsDisk.INSTANCE, root).load(file).config(),
                 new NodeEnvironment(OsDisk.INSTANCE, SystemClock.INSTANCE, SystemRandomness.INSTANCE,
                         new FailingFaultHandler(), LogLevels.NONE, "1.0", new StopRequest()));
@@ -157,7 +158,8 @@ class AuditedNodeTest {
     @Test
     void resetsHaveTheirOffsetsAndAConsumerThatMovesOnIsOnlyNamed() throws Exception {
         for (long offset : List.of(5L, 6L, 7L, 2L))
-            admin.alterConsumerGroupOffsets("billing", Map.of(ORDERS, new OffsetAndMetadata(offset))).all().get();
+            admin.alterConsumerGroupOffsets("billing", Map.of(ORDERS, new OffsetAndMetadata(offset))).all()
+                    .get();
 
         assertThat(await(each -> each.resource().equals(AuditResource.group("billing"))
                 && each.outcome() == Result.SUCCESS, 3))
@@ -198,14 +200,18 @@ class AuditedNodeTest {
             assertThatThrownBy(() -> produce(clientId, AuditTopic.NAME))
                     .hasCauseInstanceOf(InvalidTopicException.class);
         assertThatThrownBy(() -> admin
-                .deleteRecords(Map.of(new TopicPartition(AuditTopic.NAME, 0), RecordsToDelete.beforeOffset(1))).all()
+                .deleteRecords(
+                        Map.of(new TopicPartition(AuditTopic.NAME, 0), RecordsToDelete.beforeOffset(1)))
+                .all()
                 .get()).hasCauseInstanceOf(InvalidTopicException.class);
         assertThatThrownBy(() -> admin.deleteTopics(List.of(AuditTopic.NAME)).all().get())
                 .hasCauseInstanceOf(PolicyViolationException.class);
-        Map.of("retention.ms", "1", "retention.bytes", "1", "cleanup.policy", "compact", "max.message.bytes", "1")
+        Map.of("retention.ms", "1", "retention.bytes", "1", "cleanup.policy", "compact", "max.message.bytes",
+                "1")
                 .forEach((key, value) -> assertThatThrownBy(() -> admin.incrementalAlterConfigs(
                         Map.of(new ConfigResource(ConfigResource.Type.TOPIC, AuditTopic.NAME),
-                                List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET))))
+                                List.of(new AlterConfigOp(new ConfigEntry(key, value),
+                                        AlterConfigOp.OpType.SET))))
                         .all().get()).as(key).isInstanceOf(ExecutionException.class));
     }
 }

@@ -237,7 +237,8 @@ class EveryOperationAccessTest {
     @Test
     void comparingPasswordsNeedsTheRightToSetThem() {
         given(NodeCall.response(CredentialCheckResult.getDefaultInstance()).toBuilder());
-        NodeStatusRequest request = NodeCall.CHECK_CREDENTIALS.request(CredentialCheckRequest.getDefaultInstance());
+        NodeStatusRequest request = NodeCall.CHECK_CREDENTIALS
+                .request(CredentialCheckRequest.getDefaultInstance());
 
         assertThat(ask(request, DESCRIBE).node().getMissingRight()).endsWith("may not Alter the cluster");
         assertThat(handled).isEmpty();

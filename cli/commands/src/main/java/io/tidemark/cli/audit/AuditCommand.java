@@ -86,8 +86,10 @@ public final class AuditCommand extends ConnectingCommand {
             throw usageError("Give either --json or --csv");
         AuditAnswer answer;
         try (ClusterClient cluster = options.connect()) {
-            answer = AuditTrail.open(cluster).orElseThrow(() -> new CommandException(AuditTrail.OFF)).ask(question,
-                    new AuditTrail.Bounds(max, MAX_CHARS, timeout), each -> TIME.format(Instant.ofEpochMilli(each)));
+            answer = AuditTrail.open(cluster).orElseThrow(() -> new CommandException(AuditTrail.OFF)).ask(
+                    question,
+                    new AuditTrail.Bounds(max, MAX_CHARS, timeout),
+                    each -> TIME.format(Instant.ofEpochMilli(each)));
         }
         if (json)
             answer.writeJson(out());
@@ -103,7 +105,8 @@ public final class AuditCommand extends ConnectingCommand {
     private AuditQuestion question() {
         try {
             return new AuditQuestion(categories, condition("--topic", topic), condition("--group", group),
-                    condition("--subject", subject), condition("--user", user), condition("--about-user", aboutUser),
+                    condition("--subject", subject), condition("--user", user),
+                    condition("--about-user", aboutUser),
                     condition("--text", text), AuditQuestion.Period.of(since, until));
         } catch (CommandException e) {
             throw usageError(String.valueOf(e.getMessage()));
@@ -118,11 +121,14 @@ public final class AuditCommand extends ConnectingCommand {
     }
 
     private void printTable(AuditAnswer answer) {
-        Table table = new Table("TIME", "USER", "ADDRESS", "TYPE", "ACTION", "RESOURCE", "OUTCOME", "COUNT", "DETAILS");
+        Table table = new Table("TIME", "USER", "ADDRESS", "TYPE", "ACTION", "RESOURCE", "OUTCOME", "COUNT",
+                "DETAILS");
         for (StoredEvent each : answer.events()) {
             AuditEntry entry = each.entry();
-            table.row(TIME.format(each.event().time()), entry.actor().user(), entry.actor().address(), each.kind(),
-                    entry.action(), entry.resource(), each.outcome(), entry.count() > 1 ? entry.count() : null,
+            table.row(TIME.format(each.event().time()), entry.actor().user(), entry.actor().address(),
+                    each.kind(),
+                    entry.action(), entry.resource(), each.outcome(),
+                    entry.count() > 1 ? entry.count() : null,
                     String.join("; ", each.phrases()));
         }
         table.print(out(), "");

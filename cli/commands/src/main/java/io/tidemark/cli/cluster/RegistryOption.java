@@ -30,7 +30,8 @@ public final class RegistryOption {
 
     /** Returns whether this option, the settings or the variable name a registry. */
     public boolean isNamed(ConnectionOptions cluster) throws CommandException {
-        return RegistryProperties.of(cluster.settings(Map.of())).namedAddresses(urls, variable(cluster)).isPresent();
+        return RegistryProperties.of(cluster.settings(Map.of())).namedAddresses(urls, variable(cluster))
+                .isPresent();
     }
 
     /** The variable may be meant for another cluster, which must not get a profile's credentials. */

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /** Changes a cluster to what files declare. */
 @Command(name = "apply", description = "Changes the cluster to what YAML files declare. Checks what it can before it changes anything, and removes "
         + "nothing without --prune. If it is interrupted, run it again.", footer = {"", "Examples:",
-                "  tidemark apply -f teams --passwords secrets", "  tidemark apply -f teams --prune --yes"})
+            "  tidemark apply -f teams --passwords secrets", "  tidemark apply -f teams --prune --yes"})
 public final class ApplyCommand extends PlanningCommand {
     /** How long the brokers may take to show the changes. */
     private static final Duration PROPAGATION = Duration.ofSeconds(30);
@@ -53,7 +53,8 @@ public final class ApplyCommand extends PlanningCommand {
         int refused = skippedEntries + plan.refused().size();
         if (refused > 0 && (!keepsGoing || isDryRun))
             throw new CommandException(
-                    "Nothing was changed: " + ConsoleText.count(refused, "declaration") + " cannot be applied");
+                    "Nothing was changed: " + ConsoleText.count(refused, "declaration")
+                            + " cannot be applied");
         if (!unconfirmed.isEmpty() && !keepsGoing)
             throw new CommandException("Nothing was changed; add --yes to confirm "
                     + (unconfirmed.size() == 1 ? "the change" : "the " + unconfirmed.size() + " changes")
@@ -71,7 +72,8 @@ public final class ApplyCommand extends PlanningCommand {
     }
 
     private boolean isConfirmed(Difference change) {
-        return isSure || change.risk().map(risk -> confirmsPartitions && risk.kind() == RiskKind.ORDER).orElse(true)
+        return isSure
+                || change.risk().map(risk -> confirmsPartitions && risk.kind() == RiskKind.ORDER).orElse(true)
                 || (change.resource().section() == Section.TOPICS
                         && confirmedTopics.contains(change.resource().name()));
     }
@@ -85,9 +87,10 @@ public final class ApplyCommand extends PlanningCommand {
         }
         printErrors(failed);
         if (failed.size() + skipped > 0)
-            throw new CommandException("Failed to make " + ConsoleText.count(failed.size() + skipped, "change")
-                    + (keepsGoing ? ", for the reasons above; all others were made"
-                            : ", and stopped there; the next apply makes the remaining ones"));
+            throw new CommandException(
+                    "Failed to make " + ConsoleText.count(failed.size() + skipped, "change")
+                            + (keepsGoing ? ", for the reasons above; all others were made"
+                                    : ", and stopped there; the next apply makes the remaining ones"));
     }
 
     /** Waits until a diff is empty, since a broker learns of a change a moment after the controllers. */
@@ -95,7 +98,8 @@ public final class ApplyCommand extends PlanningCommand {
         List<Difference> left = ClusterWait.until(() -> {
             StatePlan plan = reconciler.plan(Purpose.REVIEW);
             return Stream.concat(plan.changes().stream(), plan.refused().stream()).toList();
-        }, differences -> differences.stream().findFirst().map(each -> "the brokers do not show " + each.resource()),
+        }, differences -> differences.stream().findFirst()
+                .map(each -> "the brokers do not show " + each.resource()),
                 PROPAGATION, err());
         printErrors(left);
         if (!left.isEmpty())

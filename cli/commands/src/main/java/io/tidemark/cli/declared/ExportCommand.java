@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
 /** Prints a cluster as a file for {@code apply}. */
 @Command(name = "export", description = "Prints the topics, users, ACLs, quotas, configs of groups and schemas of a cluster as YAML for 'apply'. "
         + "Passwords cannot be exported.", footer = {"", "Examples:", "  tidemark export > cluster.yaml",
-                "  tidemark export --scope 'billing.*' --scope 'billing-*' > billing.yaml",
-                "  tidemark export -b kafka-1:9092 --only topics,acls,quotas"})
+            "  tidemark export --scope 'billing.*' --scope 'billing-*' > billing.yaml",
+            "  tidemark export -b kafka-1:9092 --only topics,acls,quotas"})
 public final class ExportCommand extends ConnectingCommand {
     @Option(names = "--scope", paramLabel = "PATTERN", description = "Only this name, or with * at its end this prefix; it becomes the file's scope. Repeatable.")
     private List<String> patterns = List.of();
@@ -44,7 +44,8 @@ public final class ExportCommand extends ConnectingCommand {
                 LazyRegistry registry = new LazyRegistry(registryOption, options)) {
             MetadataFreshness freshness = cluster.checkFreshness();
             Set<Section> sections = only.isEmpty() ? allSections(cluster, warnings) : only;
-            DeclaredState state = read(new StateExport(cluster, registry, DeclaredScope.of(patterns), warnings::add),
+            DeclaredState state = read(
+                    new StateExport(cluster, registry, DeclaredScope.of(patterns), warnings::add),
                     sections);
             freshness.require();
             StateWriter.write(state, sections, out());
@@ -67,7 +68,8 @@ public final class ExportCommand extends ConnectingCommand {
         try {
             return export.read(sections);
         } catch (CommandException e) {
-            throw sections.size() == 1 ? e : new CommandException(e.getMessage() + "; --only leaves sections out", e);
+            throw sections.size() == 1 ? e
+                    : new CommandException(e.getMessage() + "; --only leaves sections out", e);
         }
     }
 }

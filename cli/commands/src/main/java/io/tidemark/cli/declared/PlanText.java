@@ -21,7 +21,8 @@ record PlanText(StatePlan plan) {
         risky.forEach(each -> add(each, lines));
         if (!plan.kept().isEmpty())
             heading("Not declared, and kept:", lines);
-        plan.kept().forEach(each -> lines.add("  " + each.resource() + ": " + String.join("; ", each.details())));
+        plan.kept().forEach(
+                each -> lines.add("  " + each.resource() + ": " + String.join("; ", each.details())));
         heading(summary(changes, risky.size()), lines);
         return lines.stream().map(ConsoleText::escape).toList();
     }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 /** A command that compares files with a cluster. */
 abstract class PlanningCommand extends ConnectingCommand {
     @Option(names = {"-f",
-            "--file"}, required = true, paramLabel = "PATH", description = "A YAML file, or a folder with such files in and below it; - is stdin. Repeatable.")
+        "--file"}, required = true, paramLabel = "PATH", description = "A YAML file, or a folder with such files in and below it; - is stdin. Repeatable.")
     private List<Path> paths;
 
     @Option(names = "--prune", description = "Also remove what is within the files' scope and not declared.")
@@ -52,7 +52,8 @@ abstract class PlanningCommand extends ConnectingCommand {
     @Override
     public final Integer call() throws CommandException {
         if (keepsGoing() && prunes)
-            throw usageError("--keep-going does not go with --prune, which removes only after all else has succeeded");
+            throw usageError(
+                    "--keep-going does not go with --prune, which removes only after all else has succeeded");
         if (passwordFolder != null && !Files.isDirectory(passwordFolder))
             throw usageError("--passwords must name a folder");
         DeclaredState state = StateReader.read(paths, keepsGoing(), each -> {
@@ -63,7 +64,8 @@ abstract class PlanningCommand extends ConnectingCommand {
                 Optional.ofNullable(passwordFolder), System.getenv());
         try (ClusterClient cluster = options.connectForChange();
                 LazyRegistry registry = new LazyRegistry(registryOption, options)) {
-            return run(new Reconciler(cluster, registry, (observed, plan) -> move(cluster, observed, plan), state,
+            return run(new Reconciler(cluster, registry, (observed, plan) -> move(cluster, observed, plan),
+                    state,
                     rules));
         }
     }

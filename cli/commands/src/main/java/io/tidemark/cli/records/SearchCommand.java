@@ -163,8 +163,9 @@ public final class SearchCommand extends ConnectingCommand {
             String pattern) throws CommandException {
         MatchingTopics topics = MatchingTopics.read(cluster, ClientPattern.compile(pattern)::matches);
         if (topics.names().isEmpty() && topics.unreachable().isEmpty())
-            throw new CommandException("Searched nothing: no topic of an application has a whole name that matches '"
-                    + pattern + "'. A regular expression has .* for any text");
+            throw new CommandException(
+                    "Searched nothing: no topic of an application has a whole name that matches '"
+                            + pattern + "'. A regular expression has .* for any text");
         TopicsCoverage coverage = new TopicsCoverage(topics);
         for (String topic : topics.names()) {
             if (wantsMore())

@@ -30,7 +30,8 @@ final class SchemaFileOptions {
     /** Reads a schema for a subject; the file {@code -} is stdin. */
     SchemaDefinition read(Path file, String subject, RegistryClient registry) throws CommandException {
         String text = SchemaFile.text(file);
-        Optional<String> typeName = Optional.ofNullable(type).or(() -> SchemaFile.detect(file.toString(), text))
+        Optional<String> typeName = Optional.ofNullable(type)
+                .or(() -> SchemaFile.detect(file.toString(), text))
                 .map(SchemaType::name);
         if (typeName.isEmpty())
             typeName = registry.find(new VersionName(subject, VersionName.LATEST))

@@ -70,7 +70,8 @@ final class Permissions {
     /** Returns the operations without those that are allowed and do more than describe. */
     static long onlyDescribing(long operations) {
         return operations
-                & (ALL_OPERATIONS << DENIED_SHIFT | bit(AclOperation.DESCRIBE) | bit(AclOperation.DESCRIBE_CONFIGS));
+                & (ALL_OPERATIONS << DENIED_SHIFT | bit(AclOperation.DESCRIBE)
+                        | bit(AclOperation.DESCRIBE_CONFIGS));
     }
 
     static boolean isAllowed(long operations, AclOperation operation) {

@@ -79,7 +79,8 @@ final class ResourceAcls {
     /** The same for a resource that wildcards and prefixes can close and describe, but not open. */
     long findByName(String name, InetAddress host) {
         Permissions exact = literal.get(name);
-        return Permissions.onlyDescribing(find(name, host)) | (exact == null ? Permissions.NONE : exact.from(host));
+        return Permissions.onlyDescribing(find(name, host))
+                | (exact == null ? Permissions.NONE : exact.from(host));
     }
 
     /** Returns whether any pattern matches the name. */

@@ -38,7 +38,8 @@ public record StandardAcl(byte resourceType, String resourceName, byte patternTy
 
     /** Returns its values in an event of the audit trail, whose resource has the rest. */
     public Map<String, String> properties() {
-        return Map.of("principal", principal, "host", host, "operation", AclOperation.fromCode(operation).name(),
+        return Map.of("principal", principal, "host", host, "operation",
+                AclOperation.fromCode(operation).name(),
                 "permission", AclPermissionType.fromCode(permissionType).name(), "pattern",
                 PatternType.fromCode(patternType).name());
     }

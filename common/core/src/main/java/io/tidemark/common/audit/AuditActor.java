@@ -14,6 +14,7 @@ public record AuditActor(String user, String address) {
     public static final AuditActor CLUSTER = new AuditActor("User:tidemark-broker", "");
 
     public static AuditActor of(KafkaPrincipal principal, InetAddress host) {
-        return new AuditActor(principal.getPrincipalType() + ":" + principal.getName(), host.getHostAddress());
+        return new AuditActor(principal.getPrincipalType() + ":" + principal.getName(),
+                host.getHostAddress());
     }
 }

@@ -47,7 +47,8 @@ public record AuditEntry(Kind kind, AuditActor actor, String action, AuditResour
 
     /** Returns a single success without values. */
     public static AuditEntry of(Kind kind, AuditActor actor, String action, AuditResource resource) {
-        return new AuditEntry(kind, actor, action, resource, Result.SUCCESS, "", Map.of(), Map.of(), Map.of(), 1);
+        return new AuditEntry(kind, actor, action, resource, Result.SUCCESS, "", Map.of(), Map.of(), Map.of(),
+                1);
     }
 
     /** Returns the report of events that are missing, or with {@link Result#UNKNOWN} may be. */
@@ -56,7 +57,8 @@ public record AuditEntry(Kind kind, AuditActor actor, String action, AuditResour
     }
 
     public AuditEntry withOutcome(Result result, String why) {
-        return new AuditEntry(kind, actor, action, resource, result, why, oldValues, newValues, details, count);
+        return new AuditEntry(kind, actor, action, resource, result, why, oldValues, newValues, details,
+                count);
     }
 
     public AuditEntry withValues(Map<String, String> before, Map<String, String> after) {
@@ -64,10 +66,12 @@ public record AuditEntry(Kind kind, AuditActor actor, String action, AuditResour
     }
 
     public AuditEntry withDetails(Map<String, String> all) {
-        return new AuditEntry(kind, actor, action, resource, outcome, reason, oldValues, newValues, all, count);
+        return new AuditEntry(kind, actor, action, resource, outcome, reason, oldValues, newValues, all,
+                count);
     }
 
     public AuditEntry withCount(long times) {
-        return new AuditEntry(kind, actor, action, resource, outcome, reason, oldValues, newValues, details, times);
+        return new AuditEntry(kind, actor, action, resource, outcome, reason, oldValues, newValues, details,
+                times);
     }
 }

@@ -45,7 +45,8 @@ public record AuditLimits(int maxChars, int maxKeys) {
 
     private Map<String, String> shorten(Map<String, String> values) {
         return values.entrySet().stream().limit(maxKeys).collect(Collectors
-                .toMap(each -> shorten(each.getKey()), each -> shorten(each.getValue()), (first, _) -> first));
+                .toMap(each -> shorten(each.getKey()), each -> shorten(each.getValue()),
+                        (first, _) -> first));
     }
 
     private String shorten(String text) {

@@ -51,8 +51,9 @@ record CrossChecks(ConfigValues values, List<String> problems) {
 
     private void checkAudit() {
         if (values.get(SecurityKeys.AUDIT_ENABLE) && values.get(SecurityKeys.AUTHORIZER_CLASS_NAME).isEmpty())
-            problems.add("audit.enable is true, but without authorizer.class.name everybody could read and forge"
-                    + " the audit trail: set the second, or remove the first.");
+            problems.add(
+                    "audit.enable is true, but without authorizer.class.name everybody could read and forge"
+                            + " the audit trail: set the second, or remove the first.");
     }
 
     private void checkOrder(Order order) {

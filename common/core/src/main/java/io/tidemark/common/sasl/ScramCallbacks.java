@@ -85,7 +85,8 @@ final class ScramCallbacks implements LoginCallbacks {
             return Optional.of(new Objection("wrong nonce", "the client of User:" + user
                     + " repeats its nonce wrongly, as librdkafka before 2.6.1 does: update it, or use PLAIN"));
         return hasCredential && message.contains("credentials")
-                ? Optional.of(new Objection("wrong password", "User:" + user + " sent a wrong password", user))
+                ? Optional
+                        .of(new Objection("wrong password", "User:" + user + " sent a wrong password", user))
                 : objection;
     }
 }

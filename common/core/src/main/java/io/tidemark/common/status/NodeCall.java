@@ -4,10 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
-import io.tidemark.common.status.CallerRequest;
-import io.tidemark.common.status.CallerResult;
-import io.tidemark.common.status.CredentialCheckRequest;
-import io.tidemark.common.status.CredentialCheckResult;
 import java.util.Optional;
 
 /**
@@ -32,7 +28,8 @@ public record NodeCall<Q extends Message, R extends Message>(String name, Parser
             "count-hidden-topics", HiddenTopicsRequest.parser(), HiddenTopicCounts.parser());
 
     /** Tells a client its own principal. */
-    public static final NodeCall<CallerRequest, CallerResult> DESCRIBE_CALLER = new NodeCall<>("describe-caller",
+    public static final NodeCall<CallerRequest, CallerResult> DESCRIBE_CALLER = new NodeCall<>(
+            "describe-caller",
             CallerRequest.parser(), CallerResult.parser());
 
     /** Compares the keys of passwords with SCRAM credentials. */

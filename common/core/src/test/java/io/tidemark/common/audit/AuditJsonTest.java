@@ -48,7 +48,8 @@ class AuditJsonTest {
 
     @Test
     void otherBytesAreNoEvent() {
-        for (String each : List.of("", "null", "[1]", "{", "{}", CHANGE.replace("audit.change", "audit.other"),
+        for (String each : List.of("", "null", "[1]", "{", "{}",
+                CHANGE.replace("audit.change", "audit.other"),
                 CHANGE.replace("2027-", "")))
             assertThat(AuditJson.read(each.getBytes(UTF_8))).as(each).isEmpty();
     }

@@ -434,7 +434,8 @@ public final class QuorumController implements QuorumListener {
     }
 
     /** Adds the records that follow from those of any decision. */
-    private ChangeAudit.Audited complete(ClusterImage image, List<MetadataRecord> decided, ChangeOrigin origin) {
+    private ChangeAudit.Audited complete(ClusterImage image, List<MetadataRecord> decided,
+            ChangeOrigin origin) {
         return audit.complete(image, LostSchemaIds.afterElections(image, decided, config), origin);
     }
 

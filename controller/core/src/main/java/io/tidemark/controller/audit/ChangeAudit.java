@@ -94,9 +94,11 @@ public final class ChangeAudit {
         if (!fitsEntry && origin.isClient())
             return new Audited(List.of(), Optional.of(BoundedBatch.tooLarge()));
         if (backlog >= REFUSAL_BYTES && !isOperator(origin))
-            return new Audited(List.of(), Refusal.refused(Errors.POLICY_VIOLATION, "Too many changes wait for the"
-                    + " audit topic " + AuditTopic.NAME + ": until it takes writes again, only super users may"
-                    + " change the cluster."));
+            return new Audited(List.of(),
+                    Refusal.refused(Errors.POLICY_VIOLATION, "Too many changes wait for the"
+                            + " audit topic " + AuditTopic.NAME
+                            + ": until it takes writes again, only super users may"
+                            + " change the cluster."));
         if (!fitsEntry || backlog >= MAX_BYTES) {
             lines.forEach(each -> LOG.warn("The metadata has no room for this audit event: {}",
                     new String(each, StandardCharsets.UTF_8)));
@@ -118,7 +120,8 @@ public final class ChangeAudit {
             AuditPosition position = new AuditPosition(image.epoch(),
                     image.audit().nextSequence() + lines.size());
             lines.add(AuditJson
-                    .write(new AuditEvent(position.toString(), image.clusterId(), config.nodeId(), now, each)));
+                    .write(new AuditEvent(position.toString(), image.clusterId(), config.nodeId(), now,
+                            each)));
         }
         return lines;
     }
@@ -141,7 +144,8 @@ public final class ChangeAudit {
     private static MetadataRecord queued(ClusterImage image, int first, int count, ByteString events) {
         return MetadataRecord.newBuilder()
                 .setAuditEventsQueued(AuditEventsQueued.newBuilder().setEpoch(image.epoch())
-                        .setFirstSequence(image.audit().nextSequence() + first).setCount(count).setEvents(events))
+                        .setFirstSequence(image.audit().nextSequence() + first).setCount(count)
+                        .setEvents(events))
                 .build();
     }
 
@@ -157,8 +161,10 @@ public final class ChangeAudit {
         return switch (report.getReportCase()) {
             case WRITTEN -> drop(image, report.getWritten());
             case UNWRITTEN -> queue(image, List.of(), Stream.of(AuditEntry.loss(
-                    AuditResource.broker(report.getUnwritten().getBrokerId()), report.getUnwritten().getCount(),
-                    Result.UNKNOWN, "The broker began to stop while the audit topic did not take these events.")),
+                    AuditResource.broker(report.getUnwritten().getBrokerId()),
+                    report.getUnwritten().getCount(),
+                    Result.UNKNOWN,
+                    "The broker began to stop while the audit topic did not take these events.")),
                     ChangeOrigin.CONTROLLER).records();
             case REPORT_NOT_SET -> List.of();
         };

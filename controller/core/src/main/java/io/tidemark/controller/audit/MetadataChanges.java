@@ -81,7 +81,8 @@ record MetadataChanges(ClusterDelta delta, ChangeOrigin origin) {
 
     /** Secrets are hidden only after the comparison, so that their change has an event. */
     private static Map<String, String> shown(Map<String, String> values, Map<String, String> unchanged) {
-        return values.entrySet().stream().filter(each -> !each.getValue().equals(unchanged.get(each.getKey())))
+        return values.entrySet().stream()
+                .filter(each -> !each.getValue().equals(unchanged.get(each.getKey())))
                 .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getKey().startsWith(CLIENT_CONFIG)
                         ? AuditEntry.HIDDEN : ConfigRedactor.redact(each.getKey(), each.getValue())));
     }
@@ -152,8 +153,10 @@ record MetadataChanges(ClusterDelta delta, ChangeOrigin origin) {
             AclAdded before = delta.before().access().aclsById().get(id);
             AclAdded after = delta.after().access().aclsById().get(id);
             return Stream.ofNullable(after == null ? before : after)
-                    .flatMap(acl -> compare(AuditResource.of(ResourceType.fromCode((byte) acl.getResourceType()),
-                            acl.getResourceName()), acl(before), acl(after)));
+                    .flatMap(acl -> compare(
+                            AuditResource.of(ResourceType.fromCode((byte) acl.getResourceType()),
+                                    acl.getResourceName()),
+                            acl(before), acl(after)));
         });
     }
 
@@ -187,7 +190,8 @@ record MetadataChanges(ClusterDelta delta, ChangeOrigin origin) {
     }
 
     private Stream<AuditEntry> quotas() {
-        return delta.quotas().stream().sorted().flatMap(entity -> compare(AuditResource.quota(entity.toString()),
+        return delta.quotas().stream().sorted().flatMap(entity -> compare(
+                AuditResource.quota(entity.toString()),
                 image -> image.quotas().limits(entity).entrySet().stream().collect(Collectors.toMap(
                         Map.Entry::getKey,
                         each -> BigDecimal.valueOf(each.getValue()).stripTrailingZeros().toPlainString()))));
@@ -201,7 +205,8 @@ record MetadataChanges(ClusterDelta delta, ChangeOrigin origin) {
     }
 
     private Stream<AuditEntry> voters() {
-        return Stream.of(delta.before(), delta.after()).flatMap(each -> each.quorum().voters().keySet().stream())
+        return Stream.of(delta.before(), delta.after())
+                .flatMap(each -> each.quorum().voters().keySet().stream())
                 .distinct().flatMap(id -> compare(AuditResource.controller(id), image -> {
                     VoterAdded voter = image.quorum().voters().get(id);
                     return voter == null ? Map.of()
@@ -235,7 +240,8 @@ record MetadataChanges(ClusterDelta delta, ChangeOrigin origin) {
             return Map.of();
         Map<String, String> properties = new HashMap<>();
         mirror.toBuilder().clearName().clearClientConfigs().getAllFields()
-                .forEach((field, value) -> properties.put(field.getName().replace('_', '.'), value.toString()));
+                .forEach((field, value) -> properties.put(field.getName().replace('_', '.'),
+                        value.toString()));
         mirror.getClientConfigsList()
                 .forEach(each -> properties.put(CLIENT_CONFIG + each.getKey(), each.getValue()));
         return properties;

@@ -202,7 +202,8 @@ public final class ForwardService {
     private void announce(AuditResource node, ChangeOrigin origin, Runnable change,
             Consumer<Outcome<ApiMessage>> failed) {
         controller.<Boolean>submit(
-                (image, _) -> new ControllerResult<>(controller.audit().announce(image, node, origin).records(),
+                (image, _) -> new ControllerResult<>(
+                        controller.audit().announce(image, node, origin).records(),
                         true),
                 outcome -> {
                     if (outcome instanceof Answered)

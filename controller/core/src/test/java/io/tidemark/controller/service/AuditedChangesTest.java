@@ -48,7 +48,8 @@ class AuditedChangesTest {
     private static final AuditActor ANN = new AuditActor("User:ann", "10.1.2.3");
     private static final Uuid ORDERS = new Uuid(1, 1);
 
-    private final ControllerFixture fixture = new ControllerFixture(ControllerLimits.DEFAULT, "audit.enable=true",
+    private final ControllerFixture fixture = new ControllerFixture(ControllerLimits.DEFAULT,
+            "audit.enable=true",
             "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
     private final List<Integer> unregistered = new ArrayList<>();
     private List<MetadataRecord> decided = List.of();
@@ -68,12 +69,15 @@ class AuditedChangesTest {
     }
 
     private void raiseLevel() {
-        assertThat(change(Events.featureLevel(KnownFeatures.METADATA_VERSION, KnownFeatures.WITH_AUDIT_TRAIL)))
-                .map(AuditedChangesTest::values).containsExactly("feature/metadata.version {level=1} {level=5}");
+        assertThat(
+                change(Events.featureLevel(KnownFeatures.METADATA_VERSION, KnownFeatures.WITH_AUDIT_TRAIL)))
+                .map(AuditedChangesTest::values)
+                .containsExactly("feature/metadata.version {level=1} {level=5}");
     }
 
     private void send(ForwardRequest.Builder request) {
-        fixture.shard.execute(() -> service.onForward(new FakeConnection("broker"), request.build(), _ -> {}));
+        fixture.shard
+                .execute(() -> service.onForward(new FakeConnection("broker"), request.build(), _ -> {}));
         fixture.settle();
     }
 
@@ -90,7 +94,8 @@ class AuditedChangesTest {
         fixture.settle();
         List<AuditEntry> all = fixture.committed().audit().queued().stream()
                 .flatMap(each -> AuditImage.unpack(each).stream())
-                .map(each -> AuditJson.read(each.getBytes(StandardCharsets.UTF_8)).orElseThrow().entry()).toList();
+                .map(each -> AuditJson.read(each.getBytes(StandardCharsets.UTF_8)).orElseThrow().entry())
+                .toList();
         List<AuditEntry> added = all.subList(seen, all.size());
         seen = all.size();
         return added;
@@ -146,10 +151,12 @@ class AuditedChangesTest {
                     Events.config(ConfigResourceType.BROKER, "1",
                             Map.of("listener.name.a.ssl.keystore.password", secret)),
                     Events.record().setMirrorChanged(Events.mirror("m").clearClientConfigs()
-                            .addClientConfigs(ConfigEntry.newBuilder().setKey("any").setValue(secret))).build()));
+                            .addClientConfigs(ConfigEntry.newBuilder().setKey("any").setValue(secret)))
+                            .build()));
 
         assertThat(events).hasSize(4).asString().doesNotContain("hunter");
-        assertThat(values(events.getLast())).isEqualTo("mirror/m {client.any=[hidden]} {client.any=[hidden]}");
+        assertThat(values(events.getLast()))
+                .isEqualTo("mirror/m {client.any=[hidden]} {client.any=[hidden]}");
     }
 
     @Test
@@ -160,7 +167,8 @@ class AuditedChangesTest {
         assertThat(unregistered).isEmpty();
 
         assertThat(commit()).singleElement().returns(ANN, AuditEntry::actor)
-                .returns(AuditResource.broker(1), AuditEntry::resource).returns(Result.UNKNOWN, AuditEntry::outcome);
+                .returns(AuditResource.broker(1), AuditEntry::resource)
+                .returns(Result.UNKNOWN, AuditEntry::outcome);
         assertThat(unregistered).containsExactly(1);
     }
 
@@ -174,7 +182,8 @@ class AuditedChangesTest {
 
         send(ForwardRequest.newBuilder().setApiKey(NodeStatusApi.KEY).setAuditReport(AuditReport.newBuilder()
                 .setUnwritten(AuditReport.Unwritten.newBuilder().setBrokerId(1).setCount(7))));
-        assertThat(commit()).singleElement().returns(Kind.LOSS, AuditEntry::kind).returns(7L, AuditEntry::count);
+        assertThat(commit()).singleElement().returns(Kind.LOSS, AuditEntry::kind).returns(7L,
+                AuditEntry::count);
     }
 
     private static MetadataRecord restart(long epoch) {

@@ -90,7 +90,8 @@ class DeclaredStateTest {
 
     /** Replaces the team's file, whose first line names the cluster. */
     private void declare(String yaml) throws IOException {
-        Files.writeString(root.resolve(team).resolve("team.yaml"), "cluster: " + clusterId + "\n" + ofTeam(yaml));
+        Files.writeString(root.resolve(team).resolve("team.yaml"),
+                "cluster: " + clusterId + "\n" + ofTeam(yaml));
     }
 
     private String line(String command) {
@@ -119,7 +120,8 @@ class DeclaredStateTest {
     @Test
     void afterApplyTheDiffIsEmptyAndTheUserHasItsRights() throws IOException {
         declare(TEAM);
-        assertThat(run(3, "diff")).contains("+ topic $.orders", "retention.ms: 604800000 (7 days)", "+ user $-app",
+        assertThat(run(3, "diff")).contains("+ topic $.orders", "retention.ms: 604800000 (7 days)",
+                "+ user $-app",
                 "+ acl deny User:$-app Write on topic $.orders", "+ quota user $-app", "+ group $.work");
         run(0, "apply --dry-run");
         assertThat(run(0, "topics list")).doesNotContain("$.orders");
@@ -166,9 +168,11 @@ class DeclaredStateTest {
 
         declare(TEAM.replace("passwordFile: password", "passwordFile: " + PASSWORD));
         assertThat(run(0, "diff")).contains("team.yaml:6: user $-app: its password is not compared");
-        assertThat(run(1, "apply")).contains("team.yaml:6: user $-app: the file of its password cannot be read");
+        assertThat(run(1, "apply"))
+                .contains("team.yaml:6: user $-app: the file of its password cannot be read");
         declare(TEAM.replace("passwordFile: password", "passwordEnv: " + PASSWORD));
-        assertThat(run(1, "apply")).contains("team.yaml:6: user $-app: the variable of its 'passwordEnv' is not set");
+        assertThat(run(1, "apply"))
+                .contains("team.yaml:6: user $-app: the variable of its 'passwordEnv' is not set");
     }
 
     @Test
@@ -194,7 +198,8 @@ class DeclaredStateTest {
         run(0, "produce $.full --whole-file " + root.resolve(team).resolve("team.yaml"));
         declare("topics: [{name: $.empty, config: &c {retention.ms: 30}}, {name: $.full, config: *c}]");
 
-        assertThat(run(3, "diff")).containsSubsequence("$.empty", "deletes no records yet", "need a confirmation",
+        assertThat(run(3, "diff")).containsSubsequence("$.empty", "deletes no records yet",
+                "need a confirmation",
                 "$.full", "! deletes", "1 record", "2 to update, 1 of them to confirm");
     }
 
@@ -212,7 +217,8 @@ class DeclaredStateTest {
                 schemas: [{subject: $.bad, type: avro, schema: '{"type": "none"}'}]
                 """);
 
-        assertThat(run(1, "apply")).contains("team.yaml:3: topic $.grown: it has 2 partitions", "needs 2 replicas",
+        assertThat(run(1, "apply")).contains("team.yaml:3: topic $.grown: it has 2 partitions",
+                "needs 2 replicas",
                 "team.yaml:4: topic $.wide", "team.yaml:6: topic $.typo", "did you mean retention.ms?",
                 "team.yaml:8: user $-new: it needs a password", "team.yaml:9: schema $.bad");
         assertThat(run(0, "topics list")).doesNotContain("$.good");
@@ -233,14 +239,18 @@ class DeclaredStateTest {
         declare("topics: [{name: other-$}]");
         assertThat(run(1, "apply --prune --yes")).contains("the files name none");
         declare(SCOPE + "topics: [{name: other-$}]");
-        assertThat(run(0, "apply --yes")).contains("topic $.orders: not removed without --prune", "No changes.");
-        assertThat(run(1, "apply --prune")).contains("- topic $.orders\n    ! it is deleted and kept for up to");
+        assertThat(run(0, "apply --yes")).contains("topic $.orders: not removed without --prune",
+                "No changes.");
+        assertThat(run(1, "apply --prune"))
+                .contains("- topic $.orders\n    ! it is deleted and kept for up to");
 
         run(0, "apply --prune --yes");
 
-        assertThat(shown(node.run("export").out()).lines().filter(each -> each.contains("$"))).containsExactly(
-                "  - name: other-$", "  - name: $.app-store-changelog", "  - name: $.safe", "  - user: other-$",
-                "    topic: $.orders");
+        assertThat(shown(node.run("export").out()).lines().filter(each -> each.contains("$")))
+                .containsExactly(
+                        "  - name: other-$", "  - name: $.app-store-changelog", "  - name: $.safe",
+                        "  - user: other-$",
+                        "    topic: $.orders");
         assertThat(run(0, "diff --prune")).contains("(9 days); it is outside the scope");
         declare(TEAM);
         assertThat(run(3, "diff")).contains("'tidemark topics undelete $.orders'");
@@ -289,11 +299,13 @@ class DeclaredStateTest {
         assertThat(run(0, "schemas get $.orders-value")).contains("money.proto=$.money:3");
 
         declare(latest.replace("string unit = 2;", "int64 unit = 2;"));
-        assertThat(run(1, "diff")).contains("the registry would refuse the schema", "$.money, which is refused");
+        assertThat(run(1, "diff")).contains("the registry would refuse the schema",
+                "$.money, which is refused");
 
         declare(latest);
         assertThat(run(0, "diff")).contains("schema $.money: version 3; another schema refers to it");
-        assertThat(run(0, "apply --prune --yes")).containsSubsequence("- schema $.orders-value", "- schema $.money");
+        assertThat(run(0, "apply --prune --yes")).containsSubsequence("- schema $.orders-value",
+                "- schema $.money");
     }
 
     @Test
@@ -307,7 +319,8 @@ class DeclaredStateTest {
 
         assertThat(runAs("$-ci", 1, "diff")).contains("topic $.hidden: you need Describe on it")
                 .doesNotContain("+ topic");
-        assertThat(runAs("$-ci", 1, "export --only topics")).contains("You may not describe").doesNotContain("topics:");
+        assertThat(runAs("$-ci", 1, "export --only topics")).contains("You may not describe")
+                .doesNotContain("topics:");
 
         declare(reviewer + "scope: {topics: $.*}\ntopics: [{name: $.open}]");
         assertThat(runAs("$-ci", 3, "diff --prune")).contains("+ topic $.open", "Hidden topics in the scope",
@@ -344,7 +357,8 @@ class DeclaredStateTest {
             open.run("apply" + options).expect(0);
 
             declare("acls: [{user: app, topic: t, operation: Read}]");
-            assertThat(open.runAs("ci", PASSWORD, "apply" + options).expect(1)).contains("ends your own access");
+            assertThat(open.runAs("ci", PASSWORD, "apply" + options).expect(1))
+                    .contains("ends your own access");
             open.run("apply" + options).expect(0);
 
             declare("scope: {users: app}\nacls: []");
@@ -375,7 +389,8 @@ class DeclaredStateTest {
                 RegistryClient registry = RegistryClient
                         .ofSource(String.valueOf(node.adminSettings().get("schema.registry.url")), null)) {
             StatePlan plan = new Reconciler(cluster, () -> registry, (_, _) -> {}, state,
-                    new PlanRules(true, false, Optional.empty(), Optional.empty(), Map.of())).plan(Purpose.APPLY);
+                    new PlanRules(true, false, Optional.empty(), Optional.empty(), Map.of()))
+                    .plan(Purpose.APPLY);
             assertThat(plan.refused()).isEmpty();
             assertThat(plan.apply(false, stage -> {
                 if (stages.size() > before)

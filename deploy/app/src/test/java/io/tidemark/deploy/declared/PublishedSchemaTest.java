@@ -41,7 +41,8 @@ class PublishedSchemaTest {
     }
 
     static List<String> schemaErrors(String yaml) throws IOException {
-        Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(published());
+        Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                .getSchema(published());
         JsonNode document = JSON.valueToTree(new Yaml().load(yaml));
         return schema.validate(document).stream().map(Object::toString).toList();
     }
@@ -59,7 +60,8 @@ class PublishedSchemaTest {
 
     @Test
     void bothAcceptTheExamplesOfTheManual() throws IOException {
-        List<String> examples = EXAMPLE.matcher(Files.readString(DOCS.resolve("operations/declared-state.md")))
+        List<String> examples = EXAMPLE
+                .matcher(Files.readString(DOCS.resolve("operations/declared-state.md")))
                 .results().map(each -> each.group(1)).toList();
 
         assertThat(examples).isNotEmpty().allSatisfy(each -> {
@@ -94,12 +96,13 @@ class PublishedSchemaTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"topics: [{partitions: 1}]", "topics: [{name: a b}]", "topics: [{name: a, replicas: 0}]",
-            "topics: [{name: a, config: {k: {l: 1}}}]", "topics:", "scope: {topics: a*b}",
-            "users: [{name: a, passwordFile: f, passwordEnv: V}]", "acls: [{topic: t, operation: Read}]",
-            "acls: [{user: a, operation: Read}]", "acls: [{user: a, topic: t}]", "quotas: [{limits: {}}]",
-            "acls: [{user: [], topic: t, operation: Read}]", "schemas: [{subject: s}]",
-            "schemas: [{subject: s, file: order.proto, schema: x}]"})
+    @ValueSource(strings = {"topics: [{partitions: 1}]", "topics: [{name: a b}]",
+        "topics: [{name: a, replicas: 0}]",
+        "topics: [{name: a, config: {k: {l: 1}}}]", "topics:", "scope: {topics: a*b}",
+        "users: [{name: a, passwordFile: f, passwordEnv: V}]", "acls: [{topic: t, operation: Read}]",
+        "acls: [{user: a, operation: Read}]", "acls: [{user: a, topic: t}]", "quotas: [{limits: {}}]",
+        "acls: [{user: [], topic: t, operation: Read}]", "schemas: [{subject: s}]",
+        "schemas: [{subject: s, file: order.proto, schema: x}]"})
     void bothRefuseTheSameMistakes(String yaml) throws IOException {
         assertThat(schemaErrors(yaml)).isNotEmpty();
         assertThat(readerErrors(yaml)).first().asString().contains("a.yaml:1: ");
@@ -112,7 +115,8 @@ class PublishedSchemaTest {
         assertThat(keys(published().requiredAt("/$defs/group/properties/config/properties")))
                 .containsExactlyInAnyOrderElementsOf(settings(DynamicConfigKeys.GROUP));
         assertThat(keys(published().requiredAt("/$defs/quota/properties/limits/properties")))
-                .containsExactlyInAnyOrderElementsOf(Stream.of(QuotaKind.values()).map(QuotaKind::key).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.of(QuotaKind.values()).map(QuotaKind::key).toList());
     }
 
     private static Stream<String> keys(JsonNode object) {

@@ -114,7 +114,8 @@ class ChartScriptsTest {
         DeclaredState declared = declaredState();
         assertThat(declared.topics().getFirst().config()).extractingByKey("retention.bytes")
                 .extracting(DeclaredSetting::value).isEqualTo("1000000000");
-        assertThat(declared.acls().keySet()).map(each -> each.pattern().name()).contains("billing's $(group)");
+        assertThat(declared.acls().keySet()).map(each -> each.pattern().name())
+                .contains("billing's $(group)");
     }
 
     @ParameterizedTest
@@ -233,10 +234,13 @@ class ChartScriptsTest {
 
     @Test
     void theValuesBecomeAFileForApplyInWhichTheEntriesOfATopicAddUp() throws Exception {
-        RenderedChart.of("secured", """
-                --set-json=topics=[{"name": "010", "partitions": 6, "replicas": 2, "config": {"a": 1, "b": true}},\
-                {"name": "no", "partitions": 1}, {"name": "010", "partitions": 4, "config": {"a": ""}}]\
-                """).mount(directory);
+        RenderedChart
+                .of("secured",
+                        """
+                                --set-json=topics=[{"name": "010", "partitions": 6, "replicas": 2, "config": {"a": 1, "b": true}},\
+                                {"name": "no", "partitions": 1}, {"name": "010", "partitions": 4, "config": {"a": ""}}]\
+                                """)
+                .mount(directory);
 
         DeclaredState declared = declaredState();
 
@@ -268,8 +272,9 @@ class ChartScriptsTest {
                 """);
 
         assertThat(exit.code()).isOne();
-        assertThat(exit.output()).isEqualTo("apply --file=/etc/tidemark/declared.yaml --keep-going --keep-layout"
-                + " --confirm-partitions --confirm-topic=sure\n");
+        assertThat(exit.output())
+                .isEqualTo("apply --file=/etc/tidemark/declared.yaml --keep-going --keep-layout"
+                        + " --confirm-partitions --confirm-topic=sure\n");
     }
 
     @ParameterizedTest

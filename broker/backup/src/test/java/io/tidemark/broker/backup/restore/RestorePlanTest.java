@@ -64,7 +64,8 @@ class RestorePlanTest {
         assertThat(new TopicChoice(RestoreArguments.getDefaultInstance()).takes(AuditTopic.NAME)).isFalse();
         assertThatThrownBy(() -> new TopicChoice(trail.build()).nameHere(AuditTopic.NAME))
                 .hasMessageContaining("--as");
-        assertThat(new TopicChoice(trail.setNewName("old").build()).nameHere(AuditTopic.NAME)).isEqualTo("old");
+        assertThat(new TopicChoice(trail.setNewName("old").build()).nameHere(AuditTopic.NAME))
+                .isEqualTo("old");
         assertThatThrownBy(() -> new TopicChoice(trail.setTopic("orders").setNewName(AuditTopic.NAME).build())
                 .nameHere("orders")).hasMessageContaining("not internal");
     }

@@ -78,9 +78,12 @@ public final class AuditPages {
 
     private static AuditQuestion question(Visit visit) throws CommandException {
         return new AuditQuestion(
-                visit.flag("events") ? Set.of(visit.choice("events", EnumSet.allOf(EventCategory.class))) : Set.of(),
-                visit.text("topic").strip(), visit.text("group"), visit.text("subject"), visit.text("user").strip(),
+                visit.flag("events") ? Set.of(visit.choice("events", EnumSet.allOf(EventCategory.class)))
+                        : Set.of(),
+                visit.text("topic").strip(), visit.text("group"), visit.text("subject"),
+                visit.text("user").strip(),
                 visit.text("about-user").strip(), visit.text("text"),
-                AuditQuestion.Period.of(visit.position("since").orElse(null), visit.position("until").orElse(null)));
+                AuditQuestion.Period.of(visit.position("since").orElse(null),
+                        visit.position("until").orElse(null)));
     }
 }

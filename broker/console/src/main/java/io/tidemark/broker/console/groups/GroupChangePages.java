@@ -152,8 +152,9 @@ public final class GroupChangePages {
         boolean mayAppend = visit.flag("append");
         if (isSending) {
             visit.requireConfirmation(name);
-            visit.audit(AuditDraft.change(AuditResource.group(name), "asks to redrive the dead letters of group "
-                    + name + (mayAppend ? ", and to append where necessary" : "")));
+            visit.audit(
+                    AuditDraft.change(AuditResource.group(name), "asks to redrive the dead letters of group "
+                            + name + (mayAppend ? ", and to append where necessary" : "")));
         }
         BoundedRedrive redrive = BoundedRedrive.run(visit.cluster(), name,
                 visit.number("max", 1, MAX_LETTERS).orElse((long) MAX_LETTERS), isSending, mayAppend,

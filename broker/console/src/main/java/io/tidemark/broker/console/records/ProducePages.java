@@ -200,8 +200,9 @@ public final class ProducePages {
             visit.audit(AuditDraft.change(AuditResource.topic(record.topic()), "produces " + place));
             return place;
         } catch (ExecutionException e) {
-            visit.audit(AuditDraft.change(AuditResource.topic(record.topic()), "produces to " + record.topic())
-                    .withOutcome(Result.UNKNOWN, "The record was not acknowledged."));
+            visit.audit(
+                    AuditDraft.change(AuditResource.topic(record.topic()), "produces to " + record.topic())
+                            .withOutcome(Result.UNKNOWN, "The record was not acknowledged."));
             if (e.getCause() instanceof RetriableException cause)
                 throw new CommandException(
                         "The record was not acknowledged, but may have been written: " + cause.getMessage(),

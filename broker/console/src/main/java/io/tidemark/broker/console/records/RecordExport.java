@@ -44,7 +44,8 @@ public final class RecordExport {
         isCsv = visit.text("as").equals("csv");
         texts = new RecordTexts(visit);
         if (isCsv)
-            file.write(Csv.BYTE_ORDER_MARK + "partition,offset,timestamp,key,value,headers,key format,value format\r\n");
+            file.write(Csv.BYTE_ORDER_MARK
+                    + "partition,offset,timestamp,key,value,headers,key format,value format\r\n");
     }
 
     /**

@@ -191,7 +191,8 @@ final class ProduceRequestState {
     }
 
     private boolean isOfBroker() {
-        return connection().identity().isBrokerOn(images.settings().broker().file().listeners().interBroker());
+        return connection().identity()
+                .isBrokerOn(images.settings().broker().file().listeners().interBroker());
     }
 
     // ---- the response

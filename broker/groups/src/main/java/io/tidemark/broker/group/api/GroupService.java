@@ -73,7 +73,7 @@ public final class GroupService implements BrokerService {
         Authorization access = context.authorization();
         return List.of(new JoinGroupApi(groups), new SyncGroupApi(groups), new HeartbeatApi(groups),
                 new LeaveGroupApi(groups), new DescribeGroupsApi(groups), new ListGroupsApi(groups),
-                new DeleteGroupsApi(groups), 
+                new DeleteGroupsApi(groups),
                 new OffsetCommitApi(groups, images,
                         access.auditLog().map(log -> new OffsetResetAudit(log, context.clock()))),
                 new TxnOffsetCommitApi(groups, images, verifier), new OffsetFetchApi(groups, images),

@@ -79,7 +79,8 @@ public record OffsetCommitApi(GroupCoordinators groups, MetadataCache images,
                     error -> OffsetCommitRequest.getErrorResponse(known, error),
                     coordinated -> {
                         if (before != null)
-                            audit.orElseThrow().record(request.connection(), known, before.get(), coordinated);
+                            audit.orElseThrow().record(request.connection(), known, before.get(),
+                                    coordinated);
                         responder.respond(results.complete(coordinated));
                     });
     }

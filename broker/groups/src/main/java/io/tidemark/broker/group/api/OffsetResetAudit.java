@@ -53,14 +53,17 @@ public record OffsetResetAudit(AuditLog log, Clock clock) {
         String action = ApiKeys.OFFSET_COMMIT.name;
         Map<String, List<ApiError>> errors = response.topics().stream()
                 .collect(Collectors.groupingBy(each -> each.name(), Collectors.flatMapping(
-                        topic -> topic.partitions().stream().map(each -> new ApiError(each.errorCode(), null)),
+                        topic -> topic.partitions().stream()
+                                .map(each -> new ApiError(each.errorCode(), null)),
                         Collectors.toList())));
         boolean isStored = errors.values().stream().flatMap(List::stream).anyMatch(ApiError::isSuccess);
         if (isStored && continues(connection, commit.groupId()) && movesOnlyForward(commit, before))
-            log.recordInTrail(AuditEntry.of(Kind.WRITE, actor, action, AuditResource.group(commit.groupId())));
+            log.recordInTrail(
+                    AuditEntry.of(Kind.WRITE, actor, action, AuditResource.group(commit.groupId())));
         else
             commit.topics().forEach(topic -> log.record(actor, action,
-                    draft(commit.groupId(), topic, before).withErrors(errors.getOrDefault(topic.name(), List.of()))));
+                    draft(commit.groupId(), topic, before)
+                            .withErrors(errors.getOrDefault(topic.name(), List.of()))));
     }
 
     private boolean continues(ClientConnection connection, String group) {
@@ -87,6 +90,7 @@ public record OffsetResetAudit(AuditLog log, Clock clock) {
                 .ofGroup(group, topic.name(), topic.name() + " " + AuditRule.list(topic.partitions(),
                         each -> each.partitionIndex() + " to offset " + each.committedOffset()))
                 .withValues(replaced, Map.of()).setting("offset", topic.partitions(),
-                        OffsetCommitRequestPartition::partitionIndex, OffsetCommitRequestPartition::committedOffset);
+                        OffsetCommitRequestPartition::partitionIndex,
+                        OffsetCommitRequestPartition::committedOffset);
     }
 }

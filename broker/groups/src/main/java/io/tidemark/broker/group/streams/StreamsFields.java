@@ -83,7 +83,8 @@ final class StreamsFields {
         List<String> topics = topology.topics().toList();
         if (topics.size() > MAX_TOPICS)
             return "The topology has more than " + MAX_TOPICS + " topics.";
-        return topics.stream().filter(each -> InternalTopics.isInternal(each) || !Topic.isValid(each)).findFirst()
+        return topics.stream().filter(each -> InternalTopics.isInternal(each) || !Topic.isValid(each))
+                .findFirst()
                 .map(each -> "Topic " + each + " cannot be used by an application.")
                 .orElseGet(topology::defect);
     }

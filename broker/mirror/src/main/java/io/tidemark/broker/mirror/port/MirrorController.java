@@ -15,7 +15,8 @@ public interface MirrorController {
     void submit(String mirror, MirrorChange change, Consumer<MirrorResponse> done);
 
     /** Sends a change that a client has asked for, whom the audit trail names. */
-    default void submitFor(AuditActor actor, String mirror, MirrorChange change, Consumer<MirrorResponse> done) {
+    default void submitFor(AuditActor actor, String mirror, MirrorChange change,
+            Consumer<MirrorResponse> done) {
         submit(mirror, change, done);
     }
 }

@@ -33,7 +33,8 @@ class UsageByUserTest {
 
     @Test
     void usersBeyondTheBoundAreCountedTogether() {
-        for (String user : List.of("x".repeat(UsageByUser.MAX_LABEL_CHARS), "ann", "other", "ann", "cy", "di"))
+        for (String user : List.of("x".repeat(UsageByUser.MAX_LABEL_CHARS), "ann", "other", "ann", "cy",
+                "di"))
             connect(user).onProduced(10);
 
         assertThat(scrape("produced_bytes")).containsExactlyInAnyOrder("User:ann 20", "User:other 10",

@@ -28,7 +28,8 @@ record RegistryAudit(RoutedCall routed, RegistryImage before) {
                 ? version.deepCopy().retain("version", "id") : result;
         SubjectName scope = routed.subject(routed.variable("subject"));
         AuditDraft draft = AuditDraft.change(new AuditResource("subject", scope.toString()),
-                "/" + String.join("/", routed.call().path()) + (routed.flag("permanent") ? " permanently" : "")
+                "/" + String.join("/", routed.call().path())
+                        + (routed.flag("permanent") ? " permanently" : "")
                         + (shown == null ? "" : ": " + shown));
         routed.call().caller().audit(routed.call().method(),
                 shown == null ? failed(draft, failure) : changed(draft, scope, shown));
@@ -57,7 +58,8 @@ record RegistryAudit(RoutedCall routed, RegistryImage before) {
         if (!json.isObject())
             return Map.of("version", json.toString());
         return json.properties().stream().collect(Collectors.toMap(Map.Entry::getKey,
-                each -> each.getValue().isValueNode() ? each.getValue().asText() : each.getValue().toString()));
+                each -> each.getValue().isValueNode() ? each.getValue().asText()
+                        : each.getValue().toString()));
     }
 
     private static AuditDraft failed(AuditDraft draft, @Nullable Throwable failure) {

@@ -104,9 +104,11 @@ class RegistryAccessTest {
         registry.call("DELETE /subjects/missing");
 
         assertThat(registry.events)
-                .map(each -> each.resource() + " " + each.outcome() + " " + each.oldValues() + each.newValues())
+                .map(each -> each.resource() + " " + each.outcome() + " " + each.oldValues()
+                        + each.newValues())
                 .containsExactly("subject/s SUCCESS {}{compatibility=NONE}",
-                        "subject/s SUCCESS {compatibility=NONE}{compatibility=FULL}", "subject/missing FAILURE {}{}");
+                        "subject/s SUCCESS {compatibility=NONE}{compatibility=FULL}",
+                        "subject/missing FAILURE {}{}");
     }
 
     private void grant(String... rights) {

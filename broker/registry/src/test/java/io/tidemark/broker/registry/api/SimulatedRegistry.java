@@ -120,6 +120,7 @@ final class SimulatedRegistry implements HttpCaller {
     @Override
     public void audit(String request, AuditDraft event) {
         events.add(event.entry());
-        audit.add(request + " " + event.entry().details().getOrDefault(AuditDraft.SUMMARY, "").replace('"', '\''));
+        audit.add(request + " "
+                + event.entry().details().getOrDefault(AuditDraft.SUMMARY, "").replace('"', '\''));
     }
 }

@@ -47,8 +47,8 @@ record RedriveOperation(SharePartitions partitions, MetadataCache images) {
         return request.getOffsetsCount() == 0 ? Stream.empty()
                 : Stream.of(AuditDraft.change(AuditResource.group(request.getGroup()),
                         "redrives %s records of %s-%s to group '%s' in step %s".formatted(
-                        request.getOffsetsCount(), request.getTopic(), request.getPartition(),
-                        request.getGroup(), request.getStep()))
+                                request.getOffsetsCount(), request.getTopic(), request.getPartition(),
+                                request.getGroup(), request.getStep()))
                         .inTopic(request.getTopic()));
     }
 

@@ -52,7 +52,8 @@ public final class TransactionService implements BrokerService {
                 context.io(),
                 new MarkerSender(images, context.peers().get()), producerIds::next, context.budgets(),
                 new DeletedTopicMarkers(images,
-                        (request, done) -> context.forwarding().changeDeletedTopic(request, AuditActor.CLUSTER, done)));
+                        (request, done) -> context.forwarding().changeDeletedTopic(request,
+                                AuditActor.CLUSTER, done)));
     }
 
     /** Passes on a producer id that nobody else has, or -1 if there is none in time. Safe on any thread. */

@@ -34,7 +34,8 @@ public final class NewAcls {
 
     /** The same for an ACL of a file, whose operation must also exist for its resource. */
     public static AclBinding usable(AclBinding typed) throws CommandException {
-        Optional<String> problem = operationProblem(typed.pattern().resourceType(), typed.entry().operation());
+        Optional<String> problem = operationProblem(typed.pattern().resourceType(),
+                typed.entry().operation());
         if (problem.isPresent())
             throw new CommandException(problem.get());
         return checked(typed, "");
@@ -86,7 +87,8 @@ public final class NewAcls {
     }
 
     /** The same if some principals are about to get a login. */
-    public static List<String> warnings(ClusterClient cluster, Collection<AclBinding> acls, Set<String> expected) {
+    public static List<String> warnings(ClusterClient cluster, Collection<AclBinding> acls,
+            Set<String> expected) {
         return Stream.concat(
                 acls.stream().flatMap(each -> problem(each).or(() -> literalStar(each.pattern())).stream()),
                 warningsAbout(cluster, acls.stream().map(each -> each.entry().principal())

@@ -59,8 +59,10 @@ public record UserCredentials(ClusterClient clusterClient) {
         alter(mechanisms.stream().map(each -> upsertion(user, each, password)));
     }
 
-    public static UserScramCredentialAlteration upsertion(String user, ScramMechanism mechanism, String password) {
-        return new UserScramCredentialUpsertion(user, new ScramCredentialInfo(mechanism, ITERATIONS), password);
+    public static UserScramCredentialAlteration upsertion(String user, ScramMechanism mechanism,
+            String password) {
+        return new UserScramCredentialUpsertion(user, new ScramCredentialInfo(mechanism, ITERATIONS),
+                password);
     }
 
     /** Whether a change that has failed is known to have no effect. After a timeout, for example, it may still have. */

@@ -44,7 +44,8 @@ public record AuditAnswer(List<StoredEvent> events, Optional<Instant> cutAt, Lis
         for (StoredEvent each : events) {
             AuditEntry entry = each.entry();
             out.print(Stream.of(each.event().time().toString(), entry.actor().user(), entry.actor().address(),
-                    each.kind(), entry.action(), entry.resource().type(), entry.resource().name(), each.outcome(),
+                    each.kind(), entry.action(), entry.resource().type(), entry.resource().name(),
+                    each.outcome(),
                     String.join("; ", each.phrases()), each.event().id())
                     .map(cell -> Csv.quote(ConsoleText.escape(cell)))
                     .collect(Collectors.joining(",", "", "," + entry.count() + "\r\n")));

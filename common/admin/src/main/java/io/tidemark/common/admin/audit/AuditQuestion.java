@@ -37,7 +37,8 @@ public record AuditQuestion(Set<EventCategory> categories, String topic, String 
                 return Optional.empty();
             if (position instanceof Position.AtTime(long timestampMs))
                 return Optional.of(Instant.ofEpochMilli(timestampMs));
-            throw new CommandException("The period needs times, such as 30d, 2026-01-31 or 2026-01-31T12:00+01:00");
+            throw new CommandException(
+                    "The period needs times, such as 30d, 2026-01-31 or 2026-01-31T12:00+01:00");
         }
 
         boolean beginsAfter(Instant time) {
@@ -98,7 +99,8 @@ public record AuditQuestion(Set<EventCategory> categories, String topic, String 
         String name = user.startsWith(USER_PREFIX) ? user.substring(USER_PREFIX.length()) : user;
         AuditResource resource = entry.resource();
         if (resource.type().equals("quota"))
-            return Stream.of(name, "(default)").anyMatch(each -> (", " + resource.name()).endsWith(", user " + each));
+            return Stream.of(name, "(default)")
+                    .anyMatch(each -> (", " + resource.name()).endsWith(", user " + each));
         return (resource.type().equals("user") && Set.of(name, USER_PREFIX + name).contains(resource.name()))
                 || AclValues.of(entry).map(AclValues::principal)
                         .filter(each -> isPrincipalOf(each, user) || isPrincipalOf(each, "*")).isPresent();
@@ -110,7 +112,8 @@ public record AuditQuestion(Set<EventCategory> categories, String topic, String 
 
     private static Stream<String> textsOf(AuditEntry entry) {
         return Stream.concat(
-                Stream.of(entry.resource().toString(), entry.action(), entry.actor().address(), entry.reason()),
+                Stream.of(entry.resource().toString(), entry.action(), entry.actor().address(),
+                        entry.reason()),
                 Stream.of(entry.oldValues(), entry.newValues(), entry.details()).map(Map::entrySet)
                         .flatMap(Set::stream).map(each -> each.getKey() + "=" + each.getValue()));
     }

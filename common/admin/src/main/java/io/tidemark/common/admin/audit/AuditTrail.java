@@ -46,7 +46,8 @@ public final class AuditTrail {
 
     /** Returns nothing if the cluster has no trail, and fails if the user may not know whether it has one. */
     public static Optional<AuditTrail> open(ClusterClient cluster) throws CommandException {
-        return cluster.findTopic(AuditTopic.NAME, AclOperation.READ).map(each -> new AuditTrail(cluster, each));
+        return cluster.findTopic(AuditTopic.NAME, AclOperation.READ)
+                .map(each -> new AuditTrail(cluster, each));
     }
 
     /**
@@ -72,7 +73,8 @@ public final class AuditTrail {
         ClusterLeaders leaders = new ClusterLeaders(cluster);
         SearchCursor whole = backTo(Position.End.EARLIEST);
         SearchCursor recent = period.since().isEmpty() ? whole
-                : backTo(new Position.AtTime(period.since().get().minus(TrailSearch.CLOCK_SKEW).toEpochMilli()));
+                : backTo(new Position.AtTime(
+                        period.since().get().minus(TrailSearch.CLOCK_SKEW).toEpochMilli()));
         return new TrailRanges(leaders, recent, whole, leaders.monotonicMs() + timeout.toMillis());
     }
 

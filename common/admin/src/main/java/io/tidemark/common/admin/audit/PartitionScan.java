@@ -70,7 +70,8 @@ final class PartitionScan {
     Optional<AuditEvent> readUntil(Predicate<AuditEvent> isLast) throws CommandException {
         while (mayStep()) {
             for (ConsumerRecord<byte[], byte[]> each : step()) {
-                Optional<AuditEvent> last = Optional.ofNullable(each.value()).flatMap(AuditJson::read).filter(isLast);
+                Optional<AuditEvent> last = Optional.ofNullable(each.value()).flatMap(AuditJson::read)
+                        .filter(isLast);
                 if (last.isPresent())
                     return last;
             }

@@ -42,7 +42,8 @@ record TrailCoverage(TrailRanges ranges, AuditQuestion question, Caveats caveats
             Optional<Instant> first = oldest.map(ConsumerRecord::timestamp).map(Instant::ofEpochMilli);
             if (scan.span().origin() > 0)
                 caveats.add("Older %s are deleted%s.".formatted(partition.content(),
-                        first.map(each -> "; the oldest that remains is from " + caveats.time(each)).orElse("")),
+                        first.map(each -> "; the oldest that remains is from " + caveats.time(each))
+                                .orElse("")),
                         question.period().namesTimeBefore(first.orElse(Instant.MAX)));
         }
         if (oldestMs.getCount() > 0)
@@ -65,9 +66,10 @@ record TrailCoverage(TrailRanges ranges, AuditQuestion question, Caveats caveats
             if (last == null ? scan.hasSeenAll()
                     : last.entry().action().equals(STOP) && question.period().until()
                             .filter(last.time()::isAfter).isEmpty())
-                caveats.addGap(("The trail is off on broker %d%s: it records only changes of the metadata, and needs"
-                        + " audit.enable=true.").formatted(broker,
-                                last == null ? "" : " since " + caveats.time(last.time())));
+                caveats.addGap(
+                        ("The trail is off on broker %d%s: it records only changes of the metadata, and needs"
+                                + " audit.enable=true.").formatted(broker,
+                                        last == null ? "" : " since " + caveats.time(last.time())));
         }
     }
 
@@ -98,14 +100,17 @@ record TrailCoverage(TrailRanges ranges, AuditQuestion question, Caveats caveats
         AuditEvent change = lastSwitch(operation).orElse(null);
         if (configured == null && change == null) {
             caveats.add(accesses + "recorded only if its " + OPERATIONS_KEY + " includes " + operation
-                    + ". The trail does not show that it does, and the topic's configs cannot be read.", isNamed);
+                    + ". The trail does not show that it does, and the topic's configs cannot be read.",
+                    isNamed);
         } else if (configured != null ? !lists(configured, operation)
                 : change != null && !lists(change.entry().newValues(), operation)) {
-            caveats.add(accesses + "not recorded" + (change == null ? "" : " since " + caveats.time(change.time()))
+            caveats.add(accesses + "not recorded"
+                    + (change == null ? "" : " since " + caveats.time(change.time()))
                     + ": that needs " + operation + " in its " + OPERATIONS_KEY + ".", isNamed);
         } else if (change != null && !question.period().beginsAfter(change.time())) {
             caveats.add(accesses + "recorded since " + caveats.time(change.time()) + ".",
-                    isNamed && !isCreation(change.entry()) && question.period().namesTimeBefore(change.time()));
+                    isNamed && !isCreation(change.entry())
+                            && question.period().namesTimeBefore(change.time()));
         }
     }
 
@@ -114,7 +119,8 @@ record TrailCoverage(TrailRanges ranges, AuditQuestion question, Caveats caveats
         PartitionScan scan = ranges.newestFirst(TrailPartition.METADATA, OPERATIONS_KEY).orElse(null);
         return scan == null ? Optional.empty()
                 : scan.readUntil(each -> each.entry().resource().equals(AuditResource.topic(question.topic()))
-                        && lists(each.entry().oldValues(), operation) != lists(each.entry().newValues(), operation));
+                        && lists(each.entry().oldValues(), operation) != lists(each.entry().newValues(),
+                                operation));
     }
 
     private static boolean isCreation(AuditEntry change) {

@@ -27,7 +27,8 @@ record TrailRanges(SearchLeaders leaders, SearchCursor period, SearchCursor whol
 
     private Optional<PartitionScan> scan(SearchCursor cursor, TrailPartition partition, String text) {
         return cursor.spans().stream().filter(each -> each.partition() == partition.number()).findFirst()
-                .map(each -> new PartitionScan(leaders, new SearchCursor(cursor.topicId(), List.of(each), 0), text,
+                .map(each -> new PartitionScan(leaders, new SearchCursor(cursor.topicId(), List.of(each), 0),
+                        text,
                         deadlineMs));
     }
 }

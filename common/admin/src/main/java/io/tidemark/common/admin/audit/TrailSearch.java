@@ -94,8 +94,10 @@ final class TrailSearch {
     private void reportOmissions(TrailPartition partition, PartitionScan scan) {
         scan.skipped().forEach(each -> caveats.addGap(each + "."));
         if (isUnfinished(scan.span()))
-            caveats.addGap("The %s%s were not searched. %s.".formatted(partition.content(), scan.span().horizonMs()
-                    .stream().mapToObj(each -> " before " + caveats.time(each)).findFirst().orElse(""),
+            caveats.addGap("The %s%s were not searched. %s.".formatted(partition.content(),
+                    scan.span().horizonMs()
+                            .stream().mapToObj(each -> " before " + caveats.time(each)).findFirst()
+                            .orElse(""),
                     scan.obstacle()));
     }
 
@@ -103,7 +105,8 @@ final class TrailSearch {
         if (lossesMs.getCount() > 0)
             caveats.addGap("The trail %s, which it reported %s%s.".formatted(
                     lost == 0 ? "may have lost an unknown number of events"
-                            : "has lost " + (isLossUncounted ? "at least " : "") + ConsoleText.count(lost, "event"),
+                            : "has lost " + (isLossUncounted ? "at least " : "")
+                                    + ConsoleText.count(lost, "event"),
                     lossesMs.getCount() == 1 ? "at " : "between " + caveats.time(lossesMs.getMin()) + " and ",
                     caveats.time(lossesMs.getMax())));
         if (unreadable > 0)

@@ -402,7 +402,8 @@ public final class ClusterClient implements AutoCloseable {
                 new AlterConfigsOptions().validateOnly(validateOnly)).all());
     }
 
-    public static Collection<AlterConfigOp> configOperations(Map<String, String> set, Collection<String> deleted) {
+    public static Collection<AlterConfigOp> configOperations(Map<String, String> set,
+            Collection<String> deleted) {
         List<AlterConfigOp> steps = new ArrayList<>();
         set.forEach((key, value) -> steps.add(new AlterConfigOp(new ConfigEntry(key, value), OpType.SET)));
         deleted.forEach(key -> steps.add(new AlterConfigOp(new ConfigEntry(key, ""), OpType.DELETE)));
@@ -422,7 +423,8 @@ public final class ClusterClient implements AutoCloseable {
      */
     public <Q extends Message, R extends Message> Optional<R> call(NodeCall<Q, R> call, Q arguments)
             throws CommandException {
-        return askAnyBroker(call.request(arguments)).flatMap(parts -> call.resultIn(parts.get(CallPart.class)));
+        return askAnyBroker(call.request(arguments))
+                .flatMap(parts -> call.resultIn(parts.get(CallPart.class)));
     }
 
     /** Returns whether the brokers are Tidemark's, as opposed to Apache Kafka's. */

@@ -16,7 +16,8 @@ public record StoredRecords(Map<TopicPartition, Long> counts) {
     public static StoredRecords read(ClusterClient cluster, Collection<TopicDescription> topics)
             throws CommandException {
         LogOffsets offsets = new LogOffsets(cluster);
-        Map<TopicPartition, Long> starts = offsets.available(partitions(topics), OffsetSpec.earliest()).offsets();
+        Map<TopicPartition, Long> starts = offsets.available(partitions(topics), OffsetSpec.earliest())
+                .offsets();
         Map<TopicPartition, Long> counts = new HashMap<>();
         offsets.available(starts.keySet(), OffsetSpec.latest()).offsets()
                 .forEach((id, end) -> counts.put(id, end - Objects.requireNonNull(starts.get(id))));

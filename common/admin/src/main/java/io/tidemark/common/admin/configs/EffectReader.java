@@ -63,7 +63,8 @@ final class EffectReader {
     /** The names of the topics to which each reduction applies. */
     private final Map<Reduction, Set<String>> reduced = new LinkedHashMap<>();
 
-    EffectReader(EffectInputs inputs, ConfigResource resource, Map<String, String> set, Collection<String> unset) {
+    EffectReader(EffectInputs inputs, ConfigResource resource, Map<String, String> set,
+            Collection<String> unset) {
         this.inputs = inputs;
         cluster = inputs.cluster();
         this.resource = resource;

@@ -70,16 +70,19 @@ final class RecordCounter {
 
     /** Returns a counter for some of the topics, which repeats no request. */
     RecordCounter only(Set<String> names) {
-        return new RecordCounter(answers, topics.stream().filter(each -> names.contains(each.name())).toList(), nowMs);
+        return new RecordCounter(answers,
+                topics.stream().filter(each -> names.contains(each.name())).toList(), nowMs);
     }
 
     /** Counts the records, from an offset on, that are older than an age or exceed a partition's size. */
     RecordCount beyond(long ms, long bytes, boolean isLocal) throws CommandException {
         Map<TopicPartition, Long> starts = starts(isLocal);
-        Map<TopicPartition, Long> ends = answers.offsets(ListOffsetsRequest.LATEST_TIMESTAMP, OffsetSpec.latest());
+        Map<TopicPartition, Long> ends = answers.offsets(ListOffsetsRequest.LATEST_TIMESTAMP,
+                OffsetSpec.latest());
         long oldestKeptMs = Math.max(0, nowMs + HORIZON_MS - ms);
         Map<TopicPartition, Long> kept = ms == Reduction.NO_LIMIT ? starts
-                : ms <= HORIZON_MS ? ends : answers.offsets(oldestKeptMs, OffsetSpec.forTimestamp(oldestKeptMs));
+                : ms <= HORIZON_MS ? ends
+                        : answers.offsets(oldestKeptMs, OffsetSpec.forTimestamp(oldestKeptMs));
         Map<TopicPartition, Long> sizes = bytes == Reduction.NO_LIMIT ? Map.of() : sizes(isLocal);
         return RecordCount.of(partitions(topics), each -> {
             Long start = starts.get(each);
@@ -124,7 +127,8 @@ final class RecordCounter {
     }
 
     private Map<TopicPartition, Long> starts(boolean isLocal) throws CommandException {
-        return isLocal ? answers.offsets(ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP, OffsetSpec.earliestLocal())
+        return isLocal
+                ? answers.offsets(ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP, OffsetSpec.earliestLocal())
                 : answers.offsets(ListOffsetsRequest.EARLIEST_TIMESTAMP, OffsetSpec.earliest());
     }
 

@@ -41,7 +41,8 @@ public record SettingsEffect(List<Transition> transitions, List<Consequence> con
      */
     public static SettingsEffect of(ClusterClient cluster, ConfigResource resource, Map<String, String> set,
             Collection<String> unset, long nowMs) throws CommandException {
-        List<String> topics = resource.type() == ConfigResource.Type.TOPIC ? List.of(resource.name()) : List.of();
+        List<String> topics = resource.type() == ConfigResource.Type.TOPIC ? List.of(resource.name())
+                : List.of();
         return new EffectReader(new EffectInputs(cluster, topics, nowMs), resource, set, unset).read();
     }
 
@@ -52,7 +53,8 @@ public record SettingsEffect(List<Transition> transitions, List<Consequence> con
         Map<String, SettingsEffect> effects = new HashMap<>();
         for (String topic : topics)
             effects.put(topic,
-                    new EffectReader(inputs, new ConfigResource(ConfigResource.Type.TOPIC, topic), set, unset).read());
+                    new EffectReader(inputs, new ConfigResource(ConfigResource.Type.TOPIC, topic), set, unset)
+                            .read());
         return effects;
     }
 

@@ -33,7 +33,8 @@ final class AclEntries {
     private static final int MAX_ACLS = 10_000;
 
     private static final List<String> KEYS = List.of("user", "principal", "topic", "group", "transactionalId",
-            "delegationToken", "tokenOwner", "cluster", "prefixed", "producer", "consumer", "operation", "host",
+            "delegationToken", "tokenOwner", "cluster", "prefixed", "producer", "consumer", "operation",
+            "host",
             "deny");
 
     private static final Map<ResourceType, String> NAMED_RESOURCES = new EnumMap<>(
@@ -50,7 +51,8 @@ final class AclEntries {
         YamlFields fields = entry.fields(KEYS);
         List<String> principals = principals(fields);
         String host = fields.optional("host", YamlValue::text).orElse(AclList.EVERY_HOST);
-        AclPermissionType permission = fields.isTrue("deny") ? AclPermissionType.DENY : AclPermissionType.ALLOW;
+        AclPermissionType permission = fields.isTrue("deny") ? AclPermissionType.DENY
+                : AclPermissionType.ALLOW;
         List<AclBinding> acls = new ArrayList<>();
         for (ResourcePattern pattern : patterns(fields)) {
             for (AclOperation operation : operations(fields, pattern.resourceType())) {
@@ -77,15 +79,18 @@ final class AclEntries {
         List<ResourcePattern> patterns = new ArrayList<>();
         for (Map.Entry<ResourceType, String> kind : NAMED_RESOURCES.entrySet())
             patterns.addAll(
-                    fields.several(kind.getValue(), each -> new ResourcePattern(kind.getKey(), each.text(), type)));
+                    fields.several(kind.getValue(),
+                            each -> new ResourcePattern(kind.getKey(), each.text(), type)));
         if (fields.isTrue("cluster"))
-            patterns.add(new ResourcePattern(ResourceType.CLUSTER, Resource.CLUSTER_NAME, PatternType.LITERAL));
+            patterns.add(
+                    new ResourcePattern(ResourceType.CLUSTER, Resource.CLUSTER_NAME, PatternType.LITERAL));
         if (patterns.isEmpty())
             throw fields.whole().error("lacks a resource, such as 'topic'");
         return patterns;
     }
 
-    private static Set<AclOperation> operations(YamlFields fields, ResourceType type) throws CommandException {
+    private static Set<AclOperation> operations(YamlFields fields, ResourceType type)
+            throws CommandException {
         Set<AclOperation> all = EnumSet.noneOf(AclOperation.class);
         all.addAll(fields.several("operation", each -> each.oneOf(OPERATIONS, AclNames::of)));
         if (fields.isTrue("producer"))
@@ -93,8 +98,9 @@ final class AclEntries {
         if (fields.isTrue("consumer"))
             all.addAll(ClientRole.CONSUMER.operations(type));
         if (all.isEmpty())
-            throw fields.whole().error("has no operation for its " + NAMED_RESOURCES.getOrDefault(type, "cluster")
-                    + "; set 'operation', 'producer' or 'consumer'");
+            throw fields.whole()
+                    .error("has no operation for its " + NAMED_RESOURCES.getOrDefault(type, "cluster")
+                            + "; set 'operation', 'producer' or 'consumer'");
         return all;
     }
 
@@ -102,7 +108,8 @@ final class AclEntries {
     static List<Map<String, Object>> write(Collection<AclBinding> acls) {
         Map<Map<String, Object>, List<String>> operations = AclList.of(acls).acls().stream()
                 .collect(Collectors.groupingBy(AclEntries::withoutOperation, LinkedHashMap::new,
-                        Collectors.mapping(each -> AclNames.of(each.entry().operation()), Collectors.toList())));
+                        Collectors.mapping(each -> AclNames.of(each.entry().operation()),
+                                Collectors.toList())));
         return operations.entrySet().stream().map(each -> {
             Map<String, Object> entry = new LinkedHashMap<>(each.getKey());
             entry.put("operation", each.getValue());

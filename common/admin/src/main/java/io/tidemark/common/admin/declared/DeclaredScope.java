@@ -50,7 +50,8 @@ public record DeclaredScope(Map<NameKind, List<String>> patterns) {
 
     /** Returns the scope with the same patterns for all kinds of names. */
     public static DeclaredScope of(List<String> patterns) {
-        return new DeclaredScope(Stream.of(NameKind.values()).collect(Collectors.toMap(each -> each, _ -> patterns)));
+        return new DeclaredScope(
+                Stream.of(NameKind.values()).collect(Collectors.toMap(each -> each, _ -> patterns)));
     }
 
     public static DeclaredScope everything() {
@@ -67,8 +68,9 @@ public record DeclaredScope(Map<NameKind, List<String>> patterns) {
 
     /** Returns the part for which a file with only some sections is complete. */
     public DeclaredScope coveredBy(Set<Section> sections) {
-        return new DeclaredScope(Stream.of(NameKind.values()).filter(each -> sections.containsAll(each.sections()))
-                .collect(Collectors.toMap(each -> each, this::patterns)));
+        return new DeclaredScope(
+                Stream.of(NameKind.values()).filter(each -> sections.containsAll(each.sections()))
+                        .collect(Collectors.toMap(each -> each, this::patterns)));
     }
 
     public List<String> patterns(NameKind kind) {
@@ -96,7 +98,8 @@ public record DeclaredScope(Map<NameKind, List<String>> patterns) {
     public boolean contains(ClientQuotaEntity entity) {
         Map<String, String> names = entity.entries();
         if (names.containsKey(ClientQuotaEntity.USER))
-            return contains(NameKind.USERS, Objects.requireNonNullElse(names.get(ClientQuotaEntity.USER), ""));
+            return contains(NameKind.USERS,
+                    Objects.requireNonNullElse(names.get(ClientQuotaEntity.USER), ""));
         return names.values().stream()
                 .allMatch(each -> contains(NameKind.CLIENTS, Objects.requireNonNullElse(each, "")));
     }

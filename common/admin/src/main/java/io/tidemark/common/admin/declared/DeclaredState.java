@@ -66,14 +66,16 @@ public record DeclaredState(List<ClusterIds> clusters, DeclaredScope scope, List
      * @param definition without references, since their numbers depend on the registry
      * @param references the target of each name: SUBJECT, SUBJECT:VERSION, or SUBJECT@N for the Nth declared version
      */
-    public record DeclaredVersion(SchemaDefinition definition, Map<String, String> references, SourceLine at) {}
+    public record DeclaredVersion(SchemaDefinition definition, Map<String, String> references,
+            SourceLine at) {}
 
     /** Fails if a document names clusters, and this is none of them. */
     public void requireCluster(String id) throws CommandException {
         for (ClusterIds each : clusters) {
             if (!each.ids().contains(id))
                 throw each.at().error("the file is for the " + Wording.named("cluster", each.ids())
-                        + ", but this is the cluster " + id + "; if that is intended, add --cluster-id=" + id);
+                        + ", but this is the cluster " + id + "; if that is intended, add --cluster-id="
+                        + id);
         }
     }
 }

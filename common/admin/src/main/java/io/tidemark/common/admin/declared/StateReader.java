@@ -64,7 +64,8 @@ public final class StateReader {
     private static final int MAX_ERRORS = 50;
     private static final int MAX_PARTITIONS = 1_000_000;
 
-    private static final List<String> VERSION_KEYS = List.of("file", "schema", "type", "references", "metadata",
+    private static final List<String> VERSION_KEYS = List.of("file", "schema", "type", "references",
+            "metadata",
             "ruleSet");
     private static final List<String> COMPATIBILITIES = List.of("NONE", "BACKWARD", "BACKWARD_TRANSITIVE",
             "FORWARD", "FORWARD_TRANSITIVE", "FULL", "FULL_TRANSITIVE");
@@ -102,12 +103,15 @@ public final class StateReader {
             reader.require(() -> YamlValue.documents(file).forEach(reader::document));
         reader.errors.forEach(onError);
         if (skipsBadEntries ? reader.isIncomplete : !reader.errors.isEmpty())
-            throw new CommandException("The files have " + (reader.errors.size() == MAX_ERRORS ? "at least " : "")
-                    + ConsoleText.count(reader.errors.size(), "error"));
+            throw new CommandException(
+                    "The files have " + (reader.errors.size() == MAX_ERRORS ? "at least " : "")
+                            + ConsoleText.count(reader.errors.size(), "error"));
         if (!reader.hasSection)
-            throw new CommandException(files.isEmpty() ? "There is no .yaml or .yml file in " + Wording.list(paths)
-                    : "The files declare nothing; if that is intended, write 'topics: []'");
-        return new DeclaredState(reader.clusters, new DeclaredScope(reader.scope), reader.topics, reader.users,
+            throw new CommandException(
+                    files.isEmpty() ? "There is no .yaml or .yml file in " + Wording.list(paths)
+                            : "The files declare nothing; if that is intended, write 'topics: []'");
+        return new DeclaredState(reader.clusters, new DeclaredScope(reader.scope), reader.topics,
+                reader.users,
                 reader.acls, reader.quotas, reader.groups, reader.subjects);
     }
 
@@ -136,7 +140,8 @@ public final class StateReader {
     private void document(YamlValue document) {
         require(() -> {
             YamlFields fields = document.fields(Stream
-                    .concat(Stream.of("cluster", "scope"), Stream.of(Section.values()).map(Section::key)).toList());
+                    .concat(Stream.of("cluster", "scope"), Stream.of(Section.values()).map(Section::key))
+                    .toList());
             fields.optional("cluster", each -> new ClusterIds(each.oneOrMore(YamlValue::text), each.at()))
                     .ifPresent(clusters::add);
             if (fields.has("scope"))
@@ -205,14 +210,17 @@ public final class StateReader {
         requireFirst("the user '" + name + "'", entry);
         fields.requireNotBoth("passwordFile", "passwordEnv");
         List<ScramMechanism> mechanisms = fields.several("mechanisms", each -> each.oneOf(
-                List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512), ScramMechanism::mechanismName));
-        return new DeclaredUser(name, new TreeSet<>(mechanisms), fields.optional("passwordFile", YamlValue::path),
+                List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512),
+                ScramMechanism::mechanismName));
+        return new DeclaredUser(name, new TreeSet<>(mechanisms),
+                fields.optional("passwordFile", YamlValue::path),
                 fields.optional("passwordEnv", YamlValue::text), entry.at());
     }
 
     private DeclaredQuota quota(YamlValue entry) throws CommandException {
         YamlFields fields = entry.fields(Stream.concat(
-                QUOTA_KEYS.values().stream().flatMap(each -> Stream.of(each, each + DEFAULTS)), Stream.of("limits"))
+                QUOTA_KEYS.values().stream().flatMap(each -> Stream.of(each, each + DEFAULTS)),
+                Stream.of("limits"))
                 .toList());
         Map<String, @Nullable String> names = new HashMap<>();
         for (Map.Entry<String, String> type : QUOTA_KEYS.entrySet()) {
@@ -237,7 +245,8 @@ public final class StateReader {
 
     private DeclaredSubject subject(YamlValue entry) throws CommandException {
         YamlFields fields = entry.fields(
-                Stream.concat(Stream.of("subject", "compatibility", "earlier"), VERSION_KEYS.stream()).toList());
+                Stream.concat(Stream.of("subject", "compatibility", "earlier"), VERSION_KEYS.stream())
+                        .toList());
         String name = VersionName.withoutDefaultContext(fields.required("subject").text());
         requireFirst("the subject '" + name + "'", entry);
         List<DeclaredVersion> versions = new ArrayList<>();
@@ -245,7 +254,8 @@ public final class StateReader {
             versions.add(version(each.fields(VERSION_KEYS)));
         versions.add(version(fields));
         return new DeclaredSubject(name,
-                fields.optional("compatibility", each -> each.oneOf(COMPATIBILITIES, level -> level)), versions,
+                fields.optional("compatibility", each -> each.oneOf(COMPATIBILITIES, level -> level)),
+                versions,
                 entry.at());
     }
 
@@ -269,7 +279,9 @@ public final class StateReader {
 
     private static RawJson jsonObject(YamlValue value) throws CommandException {
         try {
-            return Optional.ofNullable(RestJson.sorted(RestJson.parse(value.text().getBytes(StandardCharsets.UTF_8))))
+            return Optional
+                    .ofNullable(
+                            RestJson.sorted(RestJson.parse(value.text().getBytes(StandardCharsets.UTF_8))))
                     .orElseThrow(() -> value.error("must be the text of a JSON object"));
         } catch (IOException _) {
             throw value.error("is not valid JSON");

@@ -62,7 +62,8 @@ public final class StateWriter {
         for (Section section : new TreeSet<>(sections)) {
             // With a line for each setting, a review shows which one has changed.
             boolean hasShortLists = section == Section.USERS || section == Section.ACLS;
-            dump(section.key(), entries(state, section), hasShortLists ? FlowStyle.AUTO : FlowStyle.BLOCK, out);
+            dump(section.key(), entries(state, section), hasShortLists ? FlowStyle.AUTO : FlowStyle.BLOCK,
+                    out);
         }
     }
 
@@ -107,7 +108,8 @@ public final class StateWriter {
         return withConfig(entry, topic.config());
     }
 
-    private static Map<String, Object> withConfig(Map<String, Object> entry, Map<String, DeclaredSetting> config) {
+    private static Map<String, Object> withConfig(Map<String, Object> entry,
+            Map<String, DeclaredSetting> config) {
         Map<String, Object> values = new TreeMap<>();
         config.forEach((key, setting) -> values.put(key, scalar(setting.value())));
         if (!values.isEmpty())
@@ -124,7 +126,8 @@ public final class StateWriter {
 
     private static Map<String, Object> user(DeclaredUser user) {
         Map<String, Object> entry = entry("name", user.name());
-        entry.put("mechanisms", user.mechanisms().stream().sorted().map(ScramMechanism::mechanismName).toList());
+        entry.put("mechanisms",
+                user.mechanisms().stream().sorted().map(ScramMechanism::mechanismName).toList());
         return entry;
     }
 

@@ -74,7 +74,8 @@ record YamlValue(Node node, String name, SourceLine at) {
         /** Converts a mapping with any keys, and keeps their order. */
         <T> Map<String, T> mapping(String key, EntryConversion<T> conversion) throws CommandException {
             Map<String, T> converted = new LinkedHashMap<>();
-            for (Map.Entry<String, YamlValue> each : optional(key, YamlValue::entries).orElse(Map.of()).entrySet())
+            for (Map.Entry<String, YamlValue> each : optional(key, YamlValue::entries).orElse(Map.of())
+                    .entrySet())
                 converted.put(each.getKey(), conversion.apply(each.getKey(), each.getValue()));
             return converted;
         }
@@ -128,7 +129,8 @@ record YamlValue(Node node, String name, SourceLine at) {
         } catch (MarkedYAMLException e) {
             throw syntaxError(file, e);
         } catch (ReaderException e) {
-            long breaks = text.substring(0, text.indexOf(e.getCodePoint())).chars().filter(each -> each == '\n')
+            long breaks = text.substring(0, text.indexOf(e.getCodePoint())).chars()
+                    .filter(each -> each == '\n')
                     .count();
             throw new SourceLine(file, (int) breaks + 1)
                     .error("YAML does not allow the character U+%04X".formatted(e.getCodePoint()));
@@ -203,8 +205,10 @@ record YamlValue(Node node, String name, SourceLine at) {
     /** Returns the choice with this name, in any case. */
     <T> T oneOf(List<T> choices, Function<T, String> names) throws CommandException {
         String text = text();
-        return choices.stream().filter(each -> names.apply(each).equalsIgnoreCase(text)).findFirst().orElseThrow(
-                () -> error("must be one of " + choices.stream().map(names).collect(Collectors.joining(", "))));
+        return choices.stream().filter(each -> names.apply(each).equalsIgnoreCase(text)).findFirst()
+                .orElseThrow(
+                        () -> error("must be one of "
+                                + choices.stream().map(names).collect(Collectors.joining(", "))));
     }
 
     /** Returns a path, which is relative to the folder of the file that names it. */
@@ -278,7 +282,8 @@ record YamlValue(Node node, String name, SourceLine at) {
             String key = each.getKey().split(":", 2)[0];
             throw each.getValue().at().error((key.equals(each.getKey()) ? "there is no key '%s' here"
                     : "the colon after '%s' needs a blank after it").formatted(key)
-                    + NearestName.of(each.getKey(), keys).map(near -> " (did you mean '" + near + "'?)").orElse("")
+                    + NearestName.of(each.getKey(), keys).map(near -> " (did you mean '" + near + "'?)")
+                            .orElse("")
                     + "; the keys are " + String.join(", ", keys));
         }
         return new YamlFields(this, entries);

@@ -76,7 +76,8 @@ final class AclPlanner {
         Optional<Set<AclBinding>> found = read(cluster).map(Set::copyOf);
         if (found.isEmpty()) {
             declared.keySet().stream().findFirst()
-                    .ifPresent(each -> plan.refuse(name(each), "the cluster has no authorizer, so it takes no ACLs"));
+                    .ifPresent(each -> plan.refuse(name(each),
+                            "the cluster has no authorizer, so it takes no ACLs"));
             return;
         }
         Set<AclBinding> live = found.get();
@@ -98,7 +99,8 @@ final class AclPlanner {
     private void planAdditions(List<AclBinding> missing, Set<AclBinding> live) throws CommandException {
         Caller caller = planning.caller();
         // Where a resource without ACLs is open, its first ACL closes it to all whom no ACL allows.
-        boolean mayClose = !caller.isSuperUser() && caller.principal().isPresent() && allowsEveryone().orElse(false);
+        boolean mayClose = !caller.isSuperUser() && caller.principal().isPresent()
+                && allowsEveryone().orElse(false);
         Set<ResourcePattern> stayAsTheyAre = patterns(Stream.concat(live.stream(), missing.stream()
                 .filter(each -> caller.isNamedBy(each) && each.entry().operation() == AclOperation.ALL)));
         Step<AclBinding> additions = plan.step(Stage.ADD_ACLS, this::add);
@@ -110,8 +112,9 @@ final class AclPlanner {
             if (isDenial(acl) && !caller.isSuperUser() && caller.isNamedBy(acl))
                 plan.refuse(name(acl), "it could take a right from you; apply it as a super user");
             else if (mayClose && !covers(stayAsTheyAre, acl.pattern()))
-                plan.refuse(name(acl), "the first ACL of a resource ends your own access to it; allow yourself All"
-                        + " on it, or apply it as a super user");
+                plan.refuse(name(acl),
+                        "the first ACL of a resource ends your own access to it; allow yourself All"
+                                + " on it, or apply it as a super user");
             else
                 additions.add(name(acl).to(Action.CREATE, List.of()), acl);
         }
@@ -125,7 +128,8 @@ final class AclPlanner {
         DeclaredScope scope = planning.state().scope();
         if (!scope.isEmpty())
             plan.warn(added.stream().filter(each -> !scope.contains(each))
-                    .map(each -> each.entry().principal() + " is not among the users of the scope, so --prune will"
+                    .map(each -> each.entry().principal()
+                            + " is not among the users of the scope, so --prune will"
                             + " not remove its ACLs when the files no longer have them.")
                     .toList());
     }
@@ -142,7 +146,8 @@ final class AclPlanner {
         }
         boolean mayOpen = !doomed.isEmpty() && allowsEveryone().orElse(true);
         Set<ResourcePattern> remaining = patterns(
-                Stream.concat(declared.keySet().stream(), live.stream().filter(each -> !doomed.contains(each))));
+                Stream.concat(declared.keySet().stream(),
+                        live.stream().filter(each -> !doomed.contains(each))));
         Step<AclBinding> grants = plan.step(Stage.REMOVE_GRANTS, this::remove);
         Step<AclBinding> denials = plan.step(Stage.REMOVE_DENIALS, this::remove);
         for (AclBinding acl : doomed) {
@@ -175,9 +180,11 @@ final class AclPlanner {
     private static boolean covers(Set<ResourcePattern> patterns, ResourcePattern other) {
         ResourceType type = other.resourceType();
         return patterns.contains(other)
-                || patterns.contains(new ResourcePattern(type, ResourcePattern.WILDCARD_RESOURCE, PatternType.LITERAL))
+                || patterns.contains(
+                        new ResourcePattern(type, ResourcePattern.WILDCARD_RESOURCE, PatternType.LITERAL))
                 || IntStream.rangeClosed(1, other.name().length()).anyMatch(length -> patterns
-                        .contains(new ResourcePattern(type, other.name().substring(0, length), PatternType.PREFIXED)));
+                        .contains(new ResourcePattern(type, other.name().substring(0, length),
+                                PatternType.PREFIXED)));
     }
 
     private Outcome<AclBinding> add(List<AclBinding> batch) {

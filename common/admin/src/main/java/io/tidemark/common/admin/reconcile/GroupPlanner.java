@@ -33,9 +33,11 @@ final class GroupPlanner {
     static List<String> configured(ClusterClient cluster, DeclaredScope scope) throws CommandException {
         return cluster
                 .await(cluster.admin()
-                        .listConfigResources(Set.of(ConfigResource.Type.GROUP), new ListConfigResourcesOptions())
+                        .listConfigResources(Set.of(ConfigResource.Type.GROUP),
+                                new ListConfigResourcesOptions())
                         .all())
-                .stream().map(ConfigResource::name).filter(each -> scope.contains(NameKind.GROUPS, each)).sorted()
+                .stream().map(ConfigResource::name).filter(each -> scope.contains(NameKind.GROUPS, each))
+                .sorted()
                 .toList();
     }
 
@@ -44,7 +46,8 @@ final class GroupPlanner {
         planning.state().groups().forEach(each -> groups.put(each.name(), each));
         if (planning.state().scope().hasAny(NameKind.GROUPS))
             configured(cluster, planning.state().scope())
-                    .forEach(each -> groups.putIfAbsent(each, new DeclaredGroup(each, Map.of(), SourceLine.NONE)));
+                    .forEach(each -> groups.putIfAbsent(each,
+                            new DeclaredGroup(each, Map.of(), SourceLine.NONE)));
         Map<String, Map<String, String>> live = OwnSettings.OF_GROUPS.read(cluster, groups.keySet(),
                 (group, failure) -> planning.plan().refuse(name(requireNonNull(groups.get(group))),
                         failure.getMessage()));
@@ -54,7 +57,8 @@ final class GroupPlanner {
             Map<String, String> own = live.get(group.name());
             if (own == null)
                 continue;
-            Action action = own.isEmpty() ? Action.CREATE : group.config().isEmpty() ? Action.REMOVE : Action.UPDATE;
+            Action action = own.isEmpty() ? Action.CREATE
+                    : group.config().isEmpty() ? Action.REMOVE : Action.UPDATE;
             OwnSettings.OF_GROUPS
                     .compare(planning, name(group), group.config(), own,
                             planning.isInScope(NameKind.GROUPS, group.name()))

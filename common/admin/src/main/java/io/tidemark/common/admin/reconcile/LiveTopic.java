@@ -2,11 +2,11 @@ package io.tidemark.common.admin.reconcile;
 
 import static java.util.Objects.requireNonNull;
 
-import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.HiddenTopics;
 import io.tidemark.common.admin.reconcile.OwnSettings.Unreadable;
+import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.id.AutomaticLetterTopic;
 import io.tidemark.common.id.RegistryTopic;
 import java.util.Collection;
@@ -59,7 +59,8 @@ record LiveTopic(TopicDescription description, SortedSet<Integer> replicaCounts,
                     .topicNameValues();
             for (String name : batch) {
                 try {
-                    cluster.awaitUnless(UnknownTopicOrPartitionException.class, requireNonNull(results.get(name)))
+                    cluster.awaitUnless(UnknownTopicOrPartitionException.class,
+                            requireNonNull(results.get(name)))
                             .ifPresent(each -> described.put(name, each));
                 } catch (CommandException e) {
                     unreadable.accept(name, Step.ofOneResource(e, "Describe on it"));
@@ -81,7 +82,8 @@ record LiveTopic(TopicDescription description, SortedSet<Integer> replicaCounts,
             Map<TopicPartition, PartitionReassignment> moving) {
         return topic.partitions().stream().map(each -> {
             PartitionReassignment move = moving.get(new TopicPartition(topic.name(), each.partition()));
-            return move == null ? each.replicas().size() : move.replicas().size() - move.removingReplicas().size();
+            return move == null ? each.replicas().size()
+                    : move.replicas().size() - move.removingReplicas().size();
         }).collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -93,7 +95,8 @@ record LiveTopic(TopicDescription description, SortedSet<Integer> replicaCounts,
                 .describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
                 .authorizedOperations());
         return rights == null || !rights.contains(AclOperation.DESCRIBE)
-                ? Optional.of("Without Describe on the cluster, it is unknown whether topics are hidden from you.")
+                ? Optional.of(
+                        "Without Describe on the cluster, it is unknown whether topics are hidden from you.")
                 : HiddenTopics.read(cluster, false).notice();
     }
 }

@@ -40,7 +40,8 @@ enum OwnSettings {
     private final DynamicConfigKeys keys;
 
     /** A change of one resource's settings, with a line of text for each key. */
-    record SettingsChange(ConfigResource resource, Map<String, String> set, List<String> unset, List<String> lines) {
+    record SettingsChange(ConfigResource resource, Map<String, String> set, List<String> unset,
+            List<String> lines) {
         boolean isEmpty() {
             return lines.isEmpty();
         }
@@ -59,15 +60,18 @@ enum OwnSettings {
     }
 
     /** Returns the settings of those resources that exist and can be read. */
-    Map<String, Map<String, String>> read(ClusterClient cluster, Collection<String> names, Unreadable unreadable)
+    Map<String, Map<String, String>> read(ClusterClient cluster, Collection<String> names,
+            Unreadable unreadable)
             throws CommandException {
         Map<String, Map<String, String>> all = new TreeMap<>();
         for (List<ConfigResource> batch : names.stream().map(each -> new ConfigResource(type, each))
                 .gather(Gatherers.windowFixed(Step.BATCH_WEIGHT)).toList()) {
-            Map<ConfigResource, KafkaFuture<Config>> results = cluster.admin().describeConfigs(batch).values();
+            Map<ConfigResource, KafkaFuture<Config>> results = cluster.admin().describeConfigs(batch)
+                    .values();
             for (ConfigResource each : batch) {
                 try {
-                    cluster.awaitUnless(UnknownTopicOrPartitionException.class, requireNonNull(results.get(each)))
+                    cluster.awaitUnless(UnknownTopicOrPartitionException.class,
+                            requireNonNull(results.get(each)))
                             .ifPresent(config -> all.put(each.name(), own(config)));
                 } catch (CommandException e) {
                     unreadable.accept(each.name(), Step.ofOneResource(e, "DescribeConfigs on it"));
@@ -84,13 +88,15 @@ enum OwnSettings {
 
     /** Returns settings as an export declares them. */
     static Map<String, DeclaredSetting> declare(Map<String, String> own) {
-        return own.entrySet().stream().filter(each -> !CopyThrottle.isTemporary(each.getKey(), each.getValue()))
+        return own.entrySet().stream()
+                .filter(each -> !CopyThrottle.isTemporary(each.getKey(), each.getValue()))
                 .collect(Collectors.toMap(Map.Entry::getKey,
                         each -> new DeclaredSetting(each.getValue(), SourceLine.NONE)));
     }
 
     /** Returns what changes; nothing if a setting is invalid, which is then among the plan's refusals. */
-    Optional<SettingsChange> compare(Planning planning, ResourceName resource, Map<String, DeclaredSetting> declared,
+    Optional<SettingsChange> compare(Planning planning, ResourceName resource,
+            Map<String, DeclaredSetting> declared,
             Map<String, String> own, boolean isInScope) throws CommandException {
         SettingsChange change = new SettingsChange(new ConfigResource(type, resource.name()), new TreeMap<>(),
                 new ArrayList<>(), new ArrayList<>());
@@ -103,7 +109,8 @@ enum OwnSettings {
                 continue;
             isValid &= check(planning, resource, key, each.getValue());
             change.set().put(key, value);
-            change.lines().add(key + ": " + (before == null ? "" : words(key, before) + " → ") + words(key, value));
+            change.lines()
+                    .add(key + ": " + (before == null ? "" : words(key, before) + " → ") + words(key, value));
         }
         new TreeMap<>(declare(own)).forEach((key, setting) -> {
             String text = key + ": " + words(key, setting.value());
@@ -123,7 +130,8 @@ enum OwnSettings {
                 .orElseGet(() -> Optional.of(keys.unknownKeyMessage(name)));
         if (problem.isEmpty() || !planning.isTidemark())
             return true;
-        planning.plan().refuse(new ResourceName(resource.section(), resource.name(), setting.at()), problem.get());
+        planning.plan().refuse(new ResourceName(resource.section(), resource.name(), setting.at()),
+                problem.get());
         return false;
     }
 

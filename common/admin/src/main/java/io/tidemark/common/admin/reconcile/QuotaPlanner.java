@@ -43,13 +43,15 @@ final class QuotaPlanner {
     /** Returns all quotas, sorted by whom they are for. */
     static List<DeclaredQuota> read(ClusterClient cluster) throws CommandException {
         return QuotaEntities.all(cluster).entrySet().stream()
-                .map(each -> new DeclaredQuota(each.getKey(), new TreeMap<>(each.getValue()), SourceLine.NONE))
+                .map(each -> new DeclaredQuota(each.getKey(), new TreeMap<>(each.getValue()),
+                        SourceLine.NONE))
                 .sorted(Comparator.comparing(each -> QuotaEntities.describe(each.entity()))).toList();
     }
 
     void plan() throws CommandException {
         DeclaredScope scope = planning.state().scope();
-        if (planning.state().quotas().isEmpty() && !scope.hasAny(NameKind.USERS) && !scope.hasAny(NameKind.CLIENTS))
+        if (planning.state().quotas().isEmpty() && !scope.hasAny(NameKind.USERS)
+                && !scope.hasAny(NameKind.CLIENTS))
             return;
         Map<ClientQuotaEntity, DeclaredQuota> live = new LinkedHashMap<>();
         read(cluster).forEach(each -> live.put(each.entity(), each));
@@ -60,7 +62,8 @@ final class QuotaPlanner {
             planRemovals(quota, before);
         }
         live.values().stream().filter(each -> scope.contains(each.entity())).forEach(
-                each -> planRemovals(new DeclaredQuota(each.entity(), Map.of(), SourceLine.NONE), each.limits()));
+                each -> planRemovals(new DeclaredQuota(each.entity(), Map.of(), SourceLine.NONE),
+                        each.limits()));
     }
 
     private static ResourceName name(DeclaredQuota quota) {
@@ -74,7 +77,8 @@ final class QuotaPlanner {
             Double old = before.get(key);
             if (!value.equals(old)) {
                 operations.add(new Op(key, value));
-                lines.add(key + ": " + (old == null ? QuotaValue.format(key, value) : transition(key, old, value)));
+                lines.add(key + ": "
+                        + (old == null ? QuotaValue.format(key, value) : transition(key, old, value)));
             }
         });
         if (!operations.isEmpty())
@@ -95,13 +99,15 @@ final class QuotaPlanner {
         before.forEach((key, value) -> {
             String line = key + ": " + QuotaValue.format(key, value);
             if (!quota.limits().containsKey(key)
-                    && planning.prunes(name(quota), line, planning.state().scope().contains(quota.entity()))) {
+                    && planning.prunes(name(quota), line,
+                            planning.state().scope().contains(quota.entity()))) {
                 operations.add(new Op(key, null));
                 lines.add(line);
             }
         });
         if (!operations.isEmpty())
-            removals.add(name(quota).to(Action.REMOVE, lines), new ClientQuotaAlteration(quota.entity(), operations));
+            removals.add(name(quota).to(Action.REMOVE, lines),
+                    new ClientQuotaAlteration(quota.entity(), operations));
     }
 
     private Outcome<ClientQuotaAlteration> alter(List<ClientQuotaAlteration> batch, boolean validateOnly) {

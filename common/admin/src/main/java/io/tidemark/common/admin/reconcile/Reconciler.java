@@ -16,7 +16,8 @@ import java.util.Optional;
  *
  * @param registry opened only if the state has schemas or a scope of subjects
  */
-public record Reconciler(ClusterClient cluster, RegistrySource registry, ReplicaMover mover, DeclaredState state,
+public record Reconciler(ClusterClient cluster, RegistrySource registry, ReplicaMover mover,
+        DeclaredState state,
         PlanRules rules) {
     /** Returns the client of the schema registry, which its source closes. */
     @FunctionalInterface
@@ -70,8 +71,9 @@ public record Reconciler(ClusterClient cluster, RegistrySource registry, Replica
         else if (!rules.clusterId().get().equals(id))
             throw new CommandException("This is the cluster " + id + ", not " + rules.clusterId().get());
         if (rules.prunes() && state.scope().isEmpty())
-            throw new CommandException("--prune removes only within a scope, and the files name none; add one such as"
-                    + " 'scope: {topics: billing.*}'");
+            throw new CommandException(
+                    "--prune removes only within a scope, and the files name none; add one such as"
+                            + " 'scope: {topics: billing.*}'");
         if (rules.prunes() && rules.clusterId().isEmpty() && state.clusters().isEmpty())
             throw new CommandException(
                     "--prune needs to know which cluster is meant; if it is this one, add 'cluster: " + id

@@ -121,7 +121,8 @@ final class SchemaPlanner {
             Optional<RegisteredVersion> existing = schema.isEmpty() ? Optional.empty()
                     : registry.lookUp(subject.name(), schema.get(), false);
             if (existing.isPresent() && !missing.isEmpty())
-                throw new CommandException("it lacks an earlier schema, which would become its latest version");
+                throw new CommandException(
+                        "it lacks an earlier schema, which would become its latest version");
             existing.ifPresent(each -> numbers.put(version, each.version()));
             // The registry can only judge the next version, and only by the compatibility that it has now.
             if (existing.isEmpty() && schema.isPresent() && missing.isEmpty()
@@ -137,14 +138,16 @@ final class SchemaPlanner {
     private void requireAccepted(String subject, SchemaDefinition schema) throws CommandException {
         List<String> objections = SchemaCandidate.check(registry, subject, schema, false).objections();
         if (!objections.isEmpty())
-            throw new CommandException("the registry would refuse the schema: " + String.join("; ", objections));
+            throw new CommandException(
+                    "the registry would refuse the schema: " + String.join("; ", objections));
     }
 
     private Difference registration(DeclaredSubject subject, int index) throws CommandException {
         DeclaredVersion version = subject.versions().get(index);
         NavigableMap<Integer, RegisteredVersion> versions = live.get(subject.name());
         List<String> lines = new ArrayList<>();
-        lines.add(versions == null && index == 0 ? "type: " + version.definition().schemaType() : "a new version");
+        lines.add(versions == null && index == 0 ? "type: " + version.definition().schemaType()
+                : "a new version");
         version.references().forEach((name, target) -> lines.add("reference: " + name + " is " + target));
         if (versions != null)
             lines.addAll(LineDiff.of(SchemaLines.text(versions.lastEntry().getValue().definition()),
@@ -156,7 +159,8 @@ final class SchemaPlanner {
     /** Returns a schema in the registry's layout, so that a comparison shows only what has changed. */
     private SchemaDefinition asStored(String subject, DeclaredVersion version) throws CommandException {
         SchemaDefinition schema = version.definition().withReferences(
-                version.references().entrySet().stream().map(each -> parse(each.getKey(), each.getValue())).toList());
+                version.references().entrySet().stream().map(each -> parse(each.getKey(), each.getValue()))
+                        .toList());
         try {
             return schema.withText(SchemaLinker.parse(subject, schema, registry::find).canonicalText());
         } catch (InvalidSchemaException _) {
@@ -173,7 +177,8 @@ final class SchemaPlanner {
         if (before.equals(after))
             return Optional.empty();
         if (!after.isEmpty())
-            return Optional.of(name(subject).to(Action.UPDATE, List.of(now + (before.isEmpty() ? "" : " → ") + after)));
+            return Optional.of(
+                    name(subject).to(Action.UPDATE, List.of(now + (before.isEmpty() ? "" : " → ") + after)));
         if (own.size() > 1)
             plan.keep(name(subject), now + "; the registry would remove its other settings with it");
         else if (planning.prunes(name(subject), now, planning.isInScope(NameKind.SUBJECTS, subject.name())))
@@ -210,7 +215,8 @@ final class SchemaPlanner {
     private void planTargets(NthVersion version) throws CommandException {
         for (String target : declaration(version).references().values()) {
             NthVersion other = declaredTarget(version.subject(), target).orElse(null);
-            if (other == null || (other.subject().equals(version.subject()) && other.index() < version.index()))
+            if (other == null
+                    || (other.subject().equals(version.subject()) && other.index() < version.index()))
                 continue;
             planOnce(requireNonNull(declared.get(other.subject())));
             if (refused.contains(other.subject()))
@@ -241,13 +247,15 @@ final class SchemaPlanner {
                 .sorted(Comparator.comparingInt(RegisteredVersion::id).reversed()).toList();
         Set<VersionName> needed = new HashSet<>();
         all.stream().filter(each -> !isUndeclared(each)).forEach(each -> needed.addAll(each.targets()));
-        Step<VersionName> deletions = plan.step(Stage.DELETE_SCHEMAS, _ -> each -> registry.delete(each, false));
+        Step<VersionName> deletions = plan.step(Stage.DELETE_SCHEMAS,
+                _ -> each -> registry.delete(each, false));
         for (RegisteredVersion version : all.stream().filter(this::isUndeclared).toList()) {
             ResourceName name = new ResourceName(Section.SCHEMAS, version.subject());
             String part = "version " + version.version();
             if (needed.contains(version.name())) {
                 plan.keep(name, part + "; another schema refers to it");
-            } else if (planning.prunes(name, part, planning.isInScope(NameKind.SUBJECTS, version.subject()))) {
+            } else if (planning.prunes(name, part,
+                    planning.isInScope(NameKind.SUBJECTS, version.subject()))) {
                 deletions.add(name.to(Action.REMOVE, List.of(part)).risking(RiskKind.DATA,
                         "producers can no longer look it up; its records stay readable"), version.name());
                 continue;
@@ -276,7 +284,8 @@ final class SchemaPlanner {
     }
 
     private void register(NthVersion version) throws CommandException {
-        if (version.index() > 0 && !numbers.containsKey(new NthVersion(version.subject(), version.index() - 1)))
+        if (version.index() > 0
+                && !numbers.containsKey(new NthVersion(version.subject(), version.index() - 1)))
             throw new CommandException("an earlier version is not registered");
         SchemaDefinition schema = resolve(version)
                 .orElseThrow(() -> new CommandException("a schema to which it refers is not registered"));

@@ -47,7 +47,8 @@ public final class StateExport {
     private final Consumer<String> onWarning;
 
     /** @param scope the names to export, which the result then has as its scope; empty for all, and no scope */
-    public StateExport(ClusterClient cluster, RegistrySource registry, DeclaredScope scope, Consumer<String> onWarning) {
+    public StateExport(ClusterClient cluster, RegistrySource registry, DeclaredScope scope,
+            Consumer<String> onWarning) {
         this.cluster = cluster;
         this.registry = registry;
         this.onWarning = onWarning;
@@ -68,7 +69,8 @@ public final class StateExport {
 
     private static Unreadable failing(String kind) {
         return (name, failure) -> {
-            throw new CommandException("Failed to read the " + kind + " '" + name + "': " + failure.getMessage(),
+            throw new CommandException(
+                    "Failed to read the " + kind + " '" + name + "': " + failure.getMessage(),
                     failure);
         };
     }
@@ -79,7 +81,8 @@ public final class StateExport {
             throw new CommandException(doubt.get() + " Name the topics to export with --scope");
         doubt.ifPresent(each -> onWarning.accept(each + " The export lacks the hidden topics in its scope."));
         List<String> names = cluster.topicNames(false).stream()
-                .filter(each -> scope.contains(NameKind.TOPICS, each) && !LiveTopic.isOfCluster(each)).toList();
+                .filter(each -> scope.contains(NameKind.TOPICS, each) && !LiveTopic.isOfCluster(each))
+                .toList();
         return LiveTopic.read(cluster, names, failing("topic")).values().stream().map(this::declare).toList();
     }
 
@@ -96,14 +99,16 @@ public final class StateExport {
     private List<DeclaredUser> users() throws CommandException {
         return UserPlanner.read(cluster).entrySet().stream()
                 .filter(each -> scope.contains(NameKind.USERS, each.getKey()))
-                .map(each -> new DeclaredUser(each.getKey(), each.getValue(), Optional.empty(), Optional.empty(),
+                .map(each -> new DeclaredUser(each.getKey(), each.getValue(), Optional.empty(),
+                        Optional.empty(),
                         SourceLine.NONE))
                 .toList();
     }
 
     private Map<AclBinding, SourceLine> acls() throws CommandException {
         return AclList.of(AclPlanner.read(cluster).orElse(List.of())).acls().stream().filter(scope::contains)
-                .filter(each -> isDeclarable(each, NewAcls::usable, "the ACL '" + AclPlanner.describe(each) + "'"))
+                .filter(each -> isDeclarable(each, NewAcls::usable,
+                        "the ACL '" + AclPlanner.describe(each) + "'"))
                 .collect(Collectors.toMap(each -> each, _ -> SourceLine.NONE, (one, _) -> one));
     }
 
@@ -135,7 +140,8 @@ public final class StateExport {
     private List<DeclaredGroup> groups() throws CommandException {
         return OwnSettings.OF_GROUPS.read(cluster, GroupPlanner.configured(cluster, scope), failing("group"))
                 .entrySet().stream().filter(each -> !each.getValue().isEmpty())
-                .map(each -> new DeclaredGroup(each.getKey(), OwnSettings.declare(each.getValue()), SourceLine.NONE))
+                .map(each -> new DeclaredGroup(each.getKey(), OwnSettings.declare(each.getValue()),
+                        SourceLine.NONE))
                 .toList();
     }
 
@@ -148,7 +154,8 @@ public final class StateExport {
                 live.values().stream().map(each -> each.lastEntry().getValue()).toList());
         while (!pending.isEmpty()) {
             RegisteredVersion next = pending.pop();
-            if (chosen.computeIfAbsent(next.subject(), _ -> new TreeMap<>()).put(next.version(), next) == null)
+            if (chosen.computeIfAbsent(next.subject(), _ -> new TreeMap<>()).put(next.version(),
+                    next) == null)
                 next.targets().forEach(target -> Optional.ofNullable(live.get(target.subject()))
                         .map(each -> each.get(target.version())).ifPresent(pending::push));
         }
@@ -156,7 +163,8 @@ public final class StateExport {
         for (Map.Entry<String, NavigableMap<Integer, RegisteredVersion>> each : chosen.entrySet())
             subjects.add(new DeclaredSubject(each.getKey(),
                     Optional.ofNullable(
-                            client.settings().own(each.getKey()).path(SettingsClient.COMPATIBILITY).textValue()),
+                            client.settings().own(each.getKey()).path(SettingsClient.COMPATIBILITY)
+                                    .textValue()),
                     each.getValue().values().stream().map(version -> declare(version, chosen)).toList(),
                     SourceLine.NONE));
         return subjects;
@@ -167,10 +175,13 @@ public final class StateExport {
             Map<String, NavigableMap<Integer, RegisteredVersion>> chosen) {
         Map<String, String> references = new LinkedHashMap<>();
         for (NamedReference each : version.definition().references()) {
-            NavigableMap<Integer, RegisteredVersion> exported = chosen.get(each.target(version.subject()).subject());
-            references.put(each.name(), each.subject() + (exported != null && exported.containsKey(each.version())
-                    ? "@" + exported.headMap(each.version(), true).size() : ":" + each.version()));
+            NavigableMap<Integer, RegisteredVersion> exported = chosen
+                    .get(each.target(version.subject()).subject());
+            references.put(each.name(),
+                    each.subject() + (exported != null && exported.containsKey(each.version())
+                            ? "@" + exported.headMap(each.version(), true).size() : ":" + each.version()));
         }
-        return new DeclaredVersion(version.definition().withReferences(List.of()), references, SourceLine.NONE);
+        return new DeclaredVersion(version.definition().withReferences(List.of()), references,
+                SourceLine.NONE);
     }
 }

@@ -32,7 +32,8 @@ public final class StatePlan {
 
     /** Returns the changes by the kind of their resource, and within that in the order in which they are made. */
     public List<Difference> changes() {
-        return steps.values().stream().flatMap(each -> each.differences().stream()).sorted(BY_SECTION).toList();
+        return steps.values().stream().flatMap(each -> each.differences().stream()).sorted(BY_SECTION)
+                .toList();
     }
 
     /** Returns what the cluster has and keeps, although the files lack it. */
@@ -54,7 +55,8 @@ public final class StatePlan {
     }
 
     <T> Step<T> validatedStep(Stage stage, ValidatingSender<T> sender) {
-        return add(stage, new Step<>(stage, batch -> sender.send(batch, false), batch -> sender.send(batch, true)));
+        return add(stage,
+                new Step<>(stage, batch -> sender.send(batch, false), batch -> sender.send(batch, true)));
     }
 
     private <T> Step<T> add(Stage stage, Step<T> step) {
@@ -83,7 +85,8 @@ public final class StatePlan {
     void validate(boolean needsRights) throws CommandException {
         for (Step<?> step : steps.values()) {
             Map<Difference, CommandException> failures = step.validate();
-            if (!needsRights && failures.values().removeIf(each -> each.getCause() instanceof AuthorizationException))
+            if (!needsRights
+                    && failures.values().removeIf(each -> each.getCause() instanceof AuthorizationException))
                 warnings.add("The cluster has not checked the changes that you have no right to make.");
             failures.forEach((change, failure) -> refuse(change.resource(), failure.getMessage()));
             step.drop(failures::containsKey);

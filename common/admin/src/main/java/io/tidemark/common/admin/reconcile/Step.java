@@ -77,7 +77,8 @@ final class Step<T> {
         return send(sender, keepsGoing);
     }
 
-    private Map<Difference, CommandException> send(Sender<T> with, boolean keepsGoing) throws CommandException {
+    private Map<Difference, CommandException> send(Sender<T> with, boolean keepsGoing)
+            throws CommandException {
         Map<Difference, CommandException> failures = new LinkedHashMap<>();
         for (List<Pending<T>> batch : batches()) {
             if (keepsGoing || failures.isEmpty())

@@ -79,7 +79,8 @@ final class TopicPlanner {
     void plan() throws CommandException {
         List<DeclaredTopic> declared = planning.state().topics();
         Map<String, CommandException> unreadable = new HashMap<>();
-        Map<String, LiveTopic> live = LiveTopic.read(cluster, declared.stream().map(DeclaredTopic::name).toList(),
+        Map<String, LiveTopic> live = LiveTopic.read(cluster,
+                declared.stream().map(DeclaredTopic::name).toList(),
                 unreadable::put);
         List<String> missing = new ArrayList<>();
         for (DeclaredTopic topic : declared) {
@@ -123,7 +124,8 @@ final class TopicPlanner {
         if (missing.isEmpty() || !planning.isTidemark())
             return;
         plan.warn(DeletedTopicsClient.open(cluster).all().stream().map(DeletedTopicSummary::topic)
-                .filter(missing::contains).map(each -> ("The topic '%1$s' was deleted, and a new one is empty;"
+                .filter(missing::contains)
+                .map(each -> ("The topic '%1$s' was deleted, and a new one is empty;"
                         + " 'tidemark topics undelete %1$s' brings the old one back.").formatted(each))
                 .toList());
     }
@@ -185,12 +187,14 @@ final class TopicPlanner {
     private Outcome<NewTopic> create(List<NewTopic> batch, boolean validateOnly) {
         Map<String, KafkaFuture<Void>> results = cluster.admin()
                 .createTopics(batch, new CreateTopicsOptions().validateOnly(validateOnly)).values();
-        return each -> cluster.awaitDoneOr(TopicExistsException.class, requireNonNull(results.get(each.name())));
+        return each -> cluster.awaitDoneOr(TopicExistsException.class,
+                requireNonNull(results.get(each.name())));
     }
 
     private Outcome<Resize> addPartitions(List<Resize> batch, boolean validateOnly) {
         Map<String, KafkaFuture<Void>> results = cluster.admin().createPartitions(
-                batch.stream().collect(Collectors.toMap(Resize::topic, each -> NewPartitions.increaseTo(each.count()))),
+                batch.stream().collect(
+                        Collectors.toMap(Resize::topic, each -> NewPartitions.increaseTo(each.count()))),
                 new CreatePartitionsOptions().validateOnly(validateOnly)).values();
         return each -> {
             try {

@@ -50,7 +50,8 @@ final class TopicPruner {
         if (!planning.state().scope().hasAny(NameKind.TOPICS))
             return;
         LiveTopic.doubtAboutList(cluster).ifPresent(
-                doubt -> plan.warn(List.of(doubt + " Hidden topics in the scope are neither listed nor removed.")));
+                doubt -> plan.warn(
+                        List.of(doubt + " Hidden topics in the scope are neither listed nor removed.")));
         Set<String> declared = planning.state().topics().stream().map(DeclaredTopic::name)
                 .collect(Collectors.toSet());
         List<String> doomed = new ArrayList<>();
@@ -75,7 +76,8 @@ final class TopicPruner {
         Set<String> copies = mirrorCopies();
         List<TopicDescription> deletable = new ArrayList<>();
         for (LiveTopic topic : LiveTopic
-                .read(cluster, names, (name, failure) -> plan.refuse(name(name), failure.getMessage())).values()) {
+                .read(cluster, names, (name, failure) -> plan.refuse(name(name), failure.getMessage()))
+                .values()) {
             if (copies.contains(topic.name()))
                 plan.keep(name(topic.name()), "it is the copy of a mirror");
             else if (TopicKeys.DELETION_PROTECTION_ENABLE.valueIn(topic.config()::get).orElse(false))
@@ -94,7 +96,8 @@ final class TopicPruner {
                     .collect(Collectors.toSet());
         } catch (CommandException e) {
             throw new CommandException(
-                    "No topic is pruned without knowing which are the copies of mirrors: " + e.getMessage(), e);
+                    "No topic is pruned without knowing which are the copies of mirrors: " + e.getMessage(),
+                    e);
         }
     }
 

@@ -51,7 +51,8 @@ final class UserPlanner {
     private record UserChange(String user, Map<ScramMechanism, UserScramCredentialAlteration> byMechanism) {
         static UserChange of(String user, Set<ScramMechanism> mechanisms,
                 Function<ScramMechanism, UserScramCredentialAlteration> alteration) {
-            return new UserChange(user, mechanisms.stream().collect(Collectors.toMap(each -> each, alteration)));
+            return new UserChange(user,
+                    mechanisms.stream().collect(Collectors.toMap(each -> each, alteration)));
         }
     }
 
@@ -66,8 +67,9 @@ final class UserPlanner {
     /** Returns the mechanisms of all users, sorted by their names. */
     static Map<String, Set<ScramMechanism>> read(ClusterClient cluster) throws CommandException {
         Map<String, Set<ScramMechanism>> users = new TreeMap<>();
-        new UserCredentials(cluster).all().forEach(user -> users.put(user.name(), user.credentialInfos().stream()
-                .map(ScramCredentialInfo::mechanism).collect(Collectors.toCollection(TreeSet::new))));
+        new UserCredentials(cluster).all()
+                .forEach(user -> users.put(user.name(), user.credentialInfos().stream()
+                        .map(ScramCredentialInfo::mechanism).collect(Collectors.toCollection(TreeSet::new))));
         return users;
     }
 
@@ -134,7 +136,8 @@ final class UserPlanner {
         if (renewal.isPresent())
             changed.addAll(staying);
         Difference change = name(user).to(existing.isEmpty() ? Action.CREATE : Action.UPDATE,
-                Stream.concat(added.stream().map(each -> "mechanism: " + each.mechanismName()), renewal.stream())
+                Stream.concat(added.stream().map(each -> "mechanism: " + each.mechanismName()),
+                        renewal.stream())
                         .toList());
         planPassword(user, change, changed, password);
     }
@@ -148,7 +151,8 @@ final class UserPlanner {
             return Optional.empty();
         if (planning.isForApply() && !planning.caller().is(UserNames.principal(user.name())))
             return Optional.of("password: set again, since this cluster cannot compare it");
-        plan.warn(List.of("Passwords are not compared: that needs Alter on the cluster, and nodes of this release."));
+        plan.warn(List.of(
+                "Passwords are not compared: that needs Alter on the cluster, and nodes of this release."));
         return Optional.empty();
     }
 
@@ -162,8 +166,9 @@ final class UserPlanner {
             return;
         }
         if (change.action() == Action.UPDATE && planning.caller().is(UserNames.principal(user.name())))
-            plan.refuse(name(user), "this is your own login; apply it as another user, or change it with 'tidemark"
-                    + " users set-password'");
+            plan.refuse(name(user),
+                    "this is your own login; apply it as another user, or change it with 'tidemark"
+                            + " users set-password'");
         else if (password != null)
             passwords.add(change, UserChange.of(user.name(), mechanisms,
                     each -> UserCredentials.upsertion(user.name(), each, password)), PASSWORD_WEIGHT);
@@ -177,7 +182,8 @@ final class UserPlanner {
     private boolean planRemoval(ResourceName name, Set<ScramMechanism> mechanisms, boolean isWholeUser)
             throws CommandException {
         String part = isWholeUser ? ""
-                : "mechanism: " + Wording.list(mechanisms.stream().map(ScramMechanism::mechanismName).toList());
+                : "mechanism: "
+                        + Wording.list(mechanisms.stream().map(ScramMechanism::mechanismName).toList());
         if (planning.caller().mayBe(UserNames.principal(name.name()))) {
             plan.keep(name, (isWholeUser ? "" : part + "; ") + "your own login may depend on it");
             return false;
@@ -185,19 +191,22 @@ final class UserPlanner {
         if (!planning.prunes(name, part, planning.isInScope(NameKind.USERS, name.name())))
             return false;
         removals.add(name.to(Action.REMOVE, isWholeUser ? List.of() : List.of(part)),
-                UserChange.of(name.name(), mechanisms, each -> new UserScramCredentialDeletion(name.name(), each)));
+                UserChange.of(name.name(), mechanisms,
+                        each -> new UserScramCredentialDeletion(name.name(), each)));
         return true;
     }
 
     private static Set<ScramMechanism> without(Set<ScramMechanism> all, Set<ScramMechanism> some) {
-        return all.stream().filter(each -> !some.contains(each)).collect(Collectors.toCollection(TreeSet::new));
+        return all.stream().filter(each -> !some.contains(each))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Apache Kafka takes only one change of a user in a request, so each mechanism has its own. */
     private Outcome<UserChange> alter(List<UserChange> batch) {
         Map<ScramMechanism, List<UserScramCredentialAlteration>> requests = batch.stream()
                 .flatMap(each -> each.byMechanism().entrySet().stream()).collect(Collectors
-                        .groupingBy(Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+                        .groupingBy(Map.Entry::getKey,
+                                Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
         Map<ScramMechanism, Map<String, KafkaFuture<Void>>> results = new EnumMap<>(ScramMechanism.class);
         requests.forEach((mechanism, changes) -> results.put(mechanism,
                 cluster.admin().alterUserScramCredentials(changes).values()));

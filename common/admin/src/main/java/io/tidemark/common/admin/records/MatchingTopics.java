@@ -50,9 +50,11 @@ public record MatchingTopics(List<String> names, List<String> internal, List<Str
     private static Optional<String> hidden(ClusterClient cluster) throws CommandException {
         Optional<HiddenTopics> hidden = HiddenTopics.readIfCounted(cluster, false);
         if (hidden.isEmpty())
-            return Optional.of("any topics that you may not describe: the cluster has not said whether there are "
-                    + "some, which needs Describe on the cluster");
+            return Optional
+                    .of("any topics that you may not describe: the cluster has not said whether there are "
+                            + "some, which needs Describe on the cluster");
         return hidden.filter(each -> !each.isEmpty()).map(each -> ConsoleText
-                .count(each.counts().getTopics(), "topic") + " that you may not describe, whatever the pattern");
+                .count(each.counts().getTopics(), "topic")
+                + " that you may not describe, whatever the pattern");
     }
 }

@@ -43,7 +43,8 @@ public final class RegistryProperties {
 
     /** Returns the addresses that the user has given; nothing if they would be guessed. */
     public Optional<String> namedAddresses(@Nullable String option, @Nullable String variable) {
-        return Optional.ofNullable(option).or(() -> text(settings.get(PREFIX + "url"))).or(() -> text(variable));
+        return Optional.ofNullable(option).or(() -> text(settings.get(PREFIX + "url")))
+                .or(() -> text(variable));
     }
 
     Optional<String> get(String key) {

@@ -80,11 +80,13 @@ public final class TextFolder {
                     }
 
                     @Override
-                    public FileVisitResult visitFileFailed(Path each, IOException failure) throws IOException {
+                    public FileVisitResult visitFileFailed(Path each, IOException failure)
+                            throws IOException {
                         if (isHidden(each))
                             return FileVisitResult.CONTINUE;
                         throw new IOException(each + ": " + (failure instanceof FileSystemLoopException
-                                ? "the link leads to a folder that contains it" : IoReason.of(failure)), failure);
+                                ? "the link leads to a folder that contains it" : IoReason.of(failure)),
+                                failure);
                     }
 
                     private boolean isHidden(Path each) {

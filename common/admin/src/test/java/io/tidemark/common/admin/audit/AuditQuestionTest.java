@@ -29,8 +29,10 @@ class AuditQuestionTest {
             Map.entry("reset", change("ann", "OffsetCommit", AuditResource.group("billing"))
                     .withDetails(Map.of(AuditEntry.TOPIC, "shop.orders"))),
             Map.entry("password", change("root", "AlterUserScramCredentials", AuditResource.user("bob"))),
-            Map.entry("quota", change("root", "AlterClientQuotas", new AuditResource("quota", "client-id x, user bob"))),
-            Map.entry("longer", change("root", "AlterClientQuotas", new AuditResource("quota", "user bobby"))),
+            Map.entry("quota",
+                    change("root", "AlterClientQuotas", new AuditResource("quota", "client-id x, user bob"))),
+            Map.entry("longer",
+                    change("root", "AlterClientQuotas", new AuditResource("quota", "user bobby"))),
             Map.entry("schema", change("cy", "Register", new AuditResource("subject", "billing"))
                     .withOutcome(Result.DENIED, "")),
             Map.entry("read", AuditEntry.of(Kind.READ, new AuditActor("User:bob", "10.0.0.2"), "Fetch",
@@ -58,16 +60,19 @@ class AuditQuestionTest {
     void anEventMeetsAllConditions(String category, String topic, String group, String subject, String user,
             String aboutUser, String text, String expected) {
         AuditQuestion question = new AuditQuestion(
-                category.isEmpty() ? Set.of() : Set.of(EventCategory.valueOf(category)), topic, group, subject, user,
+                category.isEmpty() ? Set.of() : Set.of(EventCategory.valueOf(category)), topic, group,
+                subject, user,
                 aboutUser, text, new Period(Optional.empty(), Optional.empty()));
 
-        assertThat(EVENTS.entrySet().stream().filter(each -> question.matches(each.getValue())).map(Map.Entry::getKey))
+        assertThat(EVENTS.entrySet().stream().filter(each -> question.matches(each.getValue()))
+                .map(Map.Entry::getKey))
                 .containsExactlyInAnyOrder(expected.split(" "));
     }
 
     @Test
     void theSummaryOfAFloodMayBeAboutAnythingButNotOfAnotherUser() {
-        AuditQuestion question = new AuditQuestion(Set.of(EventCategory.ACLS), "orders", "", "", "ann", "", "",
+        AuditQuestion question = new AuditQuestion(Set.of(EventCategory.ACLS), "orders", "", "", "ann", "",
+                "",
                 new Period(Optional.empty(), Optional.empty()));
 
         assertThat(question.matches(change("ann", "Various", AuditResource.CLUSTER))).isTrue();
@@ -78,7 +83,8 @@ class AuditQuestionTest {
 
     @Test
     void aPeriodTakesNoOffsetsAndIsNotReversed() {
-        assertThatThrownBy(() -> Period.of(new Position.AtOffset(30), null)).hasMessageContaining("such as 30d");
+        assertThatThrownBy(() -> Period.of(new Position.AtOffset(30), null))
+                .hasMessageContaining("such as 30d");
         assertThatThrownBy(() -> Period.of(new Position.AtTime(2), new Position.AtTime(1)))
                 .hasMessageContaining("ends before it begins");
     }

@@ -47,7 +47,8 @@ class TrailSearchTest {
     private static final AuditActor ANN = new AuditActor("User:ann", "10.0.0.1");
     private static final AuditEntry CHANGE = AuditEntry.of(Kind.CHANGE, ANN, "CreateTopics",
             AuditResource.topic("orders"));
-    private static final AuditEntry READ = AuditEntry.of(Kind.READ, ANN, "Fetch", AuditResource.topic("orders"));
+    private static final AuditEntry READ = AuditEntry.of(Kind.READ, ANN, "Fetch",
+            AuditResource.topic("orders"));
     private static final AuditEntry LOSS = AuditEntry.of(Kind.LOSS, AuditActor.CLUSTER, "Loss",
             AuditResource.CLUSTER);
 
@@ -79,13 +80,15 @@ class TrailSearchTest {
 
         private ScannedRange.Builder scan(ScanRequest request, ScanRange range) {
             ScannedRange.Builder result = ScannedRange.newBuilder().setPartition(range.getPartition());
-            List<ScanMatch> rest = logs.get(range.getPartition()).subList((int) range.getFrom(), (int) range.getTo());
+            List<ScanMatch> rest = logs.get(range.getPartition()).subList((int) range.getFrom(),
+                    (int) range.getTo());
             (request.getNewestFirst() ? rest.reversed() : rest).stream()
                     .limit(Math.min(OFFSETS_PER_STEP, request.getMaxMatchesPerRange())).forEach(each -> {
                         scanned++;
                         result.setReached(each.getOffset() + (request.getNewestFirst() ? 0 : 1))
                                 .setHorizonMs(each.getTimestamp());
-                        if (each.getValue().toStringUtf8().contains(request.getFilter().getText().toStringUtf8()))
+                        if (each.getValue().toStringUtf8()
+                                .contains(request.getFilter().getText().toStringUtf8()))
                             result.addMatches(each);
                     });
             return result;
@@ -125,8 +128,10 @@ class TrailSearchTest {
         SearchCursor all = new SearchCursor(Uuid.ONE_UUID, IntStream.range(0, logs.size())
                 .filter(each -> each != unavailable)
                 .mapToObj(each -> Span.of(each, logs.get(each).size(), starts[each])).toList(), 0);
-        AuditQuestion question = new AuditQuestion(categories, "orders", "", "", "", "", "", new Period(since, until));
-        TrailRanges ranges = new TrailRanges(new ModelledLeader(), all, all, nowMs + bounds.timeout().toMillis());
+        AuditQuestion question = new AuditQuestion(categories, "orders", "", "", "", "", "",
+                new Period(since, until));
+        TrailRanges ranges = new TrailRanges(new ModelledLeader(), all, all,
+                nowMs + bounds.timeout().toMillis());
         NewestEvents found = new NewestEvents(bounds);
         Caveats caveats = new Caveats(ms -> "hour " + ms / HOUR_MS);
         TrailCoverage coverage = new TrailCoverage(ranges, question, caveats);
@@ -158,7 +163,8 @@ class TrailSearchTest {
     }
 
     @Test
-    void aCutAnswerHasTheNewestEventsThoughOlderOnesWereAppendedLaterAndScansNoFurther() throws CommandException {
+    void aCutAnswerHasTheNewestEventsThoughOlderOnesWereAppendedLaterAndScansNoFurther()
+            throws CommandException {
         IntStream.range(100, 1_000).forEach(each -> append(1, each, each, CHANGE));
         IntStream.range(0, 30).forEach(each -> append(1, 1_000, each, CHANGE));
         bounds = new Bounds(3, 1 << 20, bounds.timeout());
@@ -193,7 +199,8 @@ class TrailSearchTest {
 
         assertThat(hours(answer)).containsExactly(5L);
         assertThat(answer.gaps())
-                .containsExactly("The trail has lost at least 7 events, which it reported between hour 5 and hour 9.");
+                .containsExactly(
+                        "The trail has lost at least 7 events, which it reported between hour 5 and hour 9.");
     }
 
     @Test
@@ -232,7 +239,8 @@ class TrailSearchTest {
         IntStream.range(0, 1_000).forEach(each -> append(2, each, each, READ));
         bounds = new Bounds(100, 1 << 20, Duration.ofSeconds(3));
 
-        assertThat(ask().gaps()).singleElement().asString().contains("logins before hour 980 were not searched");
+        assertThat(ask().gaps()).singleElement().asString()
+                .contains("logins before hour 980 were not searched");
     }
 
     @Test
@@ -255,7 +263,8 @@ class TrailSearchTest {
         configured = "write";
         assertThat(ask().isComplete()).isTrue();
         categories = Set.of(EventCategory.READS);
-        assertThat(ask().gaps()).singleElement().asString().startsWith("The reads of 'orders' are not recorded:");
+        assertThat(ask().gaps()).singleElement().asString()
+                .startsWith("The reads of 'orders' are not recorded:");
 
         configured = null;
         assertThat(ask().gaps()).singleElement().asString().contains("configs cannot be read");
@@ -270,14 +279,16 @@ class TrailSearchTest {
     @Test
     void namesStayTextInCsvAndJson() throws CommandException {
         append(0, 1, 1, AuditEntry.of(Kind.CHANGE, new AuditActor("=cmd|\"x\"\n\u202e", ""), "AlterConfigs",
-                AuditResource.topic("orders")).withValues(Map.of("a", "1", "b", "2"), Map.of("a", "3", "c", "4")));
+                AuditResource.topic("orders"))
+                .withValues(Map.of("a", "1", "b", "2"), Map.of("a", "3", "c", "4")));
         StringWriter csv = new StringWriter();
         StringWriter json = new StringWriter();
 
         ask().writeCsv(new PrintWriter(csv));
         ask().writeJson(new PrintWriter(json));
 
-        assertThat(csv.toString()).hasLineCount(2).contains("\"1970-01-01T01:00:00Z\",\"'=cmd|\"\"x\"\"\\u000a\\u202e\"",
+        assertThat(csv.toString()).hasLineCount(2).contains(
+                "\"1970-01-01T01:00:00Z\",\"'=cmd|\"\"x\"\"\\u000a\\u202e\"",
                 "\"a: 1 -> 3; removed b=2; added c=4\"");
         assertThat(json.toString()).hasLineCount(1).contains("\"user\":\"=cmd|\\\"x\\\"\\n\\u202e\"");
     }

@@ -75,7 +75,8 @@ class StateReaderTest {
                 "\uFEFF---\r\n# nothing\r\n---\r\ntopics:\r\n- name: a\r\n---\r\ntopics:\r\n- name: b\r\n",
                 Charset.forName(encoding));
 
-        assertThat(read(false).topics()).map(each -> each.name() + each.at().line()).containsExactly("a5", "b8");
+        assertThat(read(false).topics()).map(each -> each.name() + each.at().line()).containsExactly("a5",
+                "b8");
     }
 
     @Test
@@ -89,10 +90,12 @@ class StateReaderTest {
     @Test
     void ownKeysOverrideMergedOnesAndAnAnchorMayBeUsedOften() throws Exception {
         DeclaredState state = read("x-a: &a {k: 1, l: 1}\nx-b: &b {<<: *a, l: 2, m: 2}\ntopics:\n"
-                + IntStream.range(0, 200).mapToObj("- {name: t%d, config: {<<: [*b, {k: 9}], m: 3}}\n"::formatted)
+                + IntStream.range(0, 200)
+                        .mapToObj("- {name: t%d, config: {<<: [*b, {k: 9}], m: 3}}\n"::formatted)
                         .collect(Collectors.joining()));
 
-        assertThat(state.topics().getLast().config().entrySet()).map(each -> each.getKey() + each.getValue().value())
+        assertThat(state.topics().getLast().config().entrySet())
+                .map(each -> each.getKey() + each.getValue().value())
                 .containsExactlyInAnyOrder("k1", "l2", "m3");
     }
 
@@ -138,9 +141,10 @@ class StateReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"password: hunter2", "password:hunter2", "passwordEnv: *hunter2",
-            "passwordEnv: !hunter2 a", "passwordEnv: \"hunter2", "mechanisms: hunter2"})
+        "passwordEnv: !hunter2 a", "passwordEnv: \"hunter2", "mechanisms: hunter2"})
     void noErrorRepeatsAPasswordThatWasWrittenIntoAFile(String entry) {
-        assertThatThrownBy(() -> read("users:\n- {name: a, " + entry + "}")).isInstanceOf(CommandException.class);
+        assertThatThrownBy(() -> read("users:\n- {name: a, " + entry + "}"))
+                .isInstanceOf(CommandException.class);
         assertThat(errors).singleElement().asString().doesNotContain("hunter2");
     }
 
@@ -165,7 +169,8 @@ class StateReaderTest {
     @Test
     void anInputWithoutDeclarationsIsRefusedUnlessItSaysSo() throws Exception {
         assertThatThrownBy(() -> read(false)).hasMessageContaining("no .yaml or .yml file");
-        assertThatThrownBy(() -> read("cluster: c\nscope: {topics: '*'}")).hasMessageContaining("declare nothing");
+        assertThatThrownBy(() -> read("cluster: c\nscope: {topics: '*'}"))
+                .hasMessageContaining("declare nothing");
         assertThat(read("topics: []").topics()).isEmpty();
 
         write("truncated.yaml", "");
@@ -180,7 +185,8 @@ class StateReaderTest {
         Files.createSymbolicLink(folder.resolve("a.yaml"), Path.of("..data/a.yaml"));
         Files.createSymbolicLink(folder.resolve("same.yaml"), Path.of("a.yaml"));
         Files.createSymbolicLink(folder.resolve(".#a.yaml"), Path.of("ann@host.42"));
-        for (String backup : List.of("a.yaml~", "#a.yaml#", ".a.yaml.swp", "a.yaml.orig", "._a.yaml", ".git/b.yml"))
+        for (String backup : List.of("a.yaml~", "#a.yaml#", ".a.yaml.swp", "a.yaml.orig", "._a.yaml",
+                ".git/b.yml"))
             write(backup, "topics: [{name: t}]");
 
         assertThat(topics(read(false))).containsExactly("t");
@@ -205,26 +211,30 @@ class StateReaderTest {
                 quotas: [{user: a-1, client: x}, {user: z, client: c}, {client: c}, {userDefaults: true}]
                 """);
 
-        assertThat(state.acls().keySet()).map(state.scope()::contains).containsExactly(true, true, false, false);
-        assertThat(state.quotas()).map(each -> state.scope().contains(each.entity())).containsExactly(true, false,
+        assertThat(state.acls().keySet()).map(state.scope()::contains).containsExactly(true, true, false,
+                false);
+        assertThat(state.quotas()).map(each -> state.scope().contains(each.entity())).containsExactly(true,
+                false,
                 true, false);
         assertThat(state.quotas()).allMatch(each -> DeclaredScope.everything().contains(each.entity()));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"no", "010", "1e3", "null", "~", "*x", "a: b", "#x", "<<", "- a", "'", "a\\nb",
-            "\\u001b[2J", "\\u0085x", "😀", "99999999999999999999"})
+        "\\u001b[2J", "\\u0085x", "😀", "99999999999999999999"})
     void whatIsWrittenIsReadBack(String escaped) throws Exception {
         String quoted = '"' + escaped + '"';
-        DeclaredState state = read("""
-                cluster: %1$s
-                users: [{name: %1$s, mechanisms: SCRAM-SHA-256}]
-                acls: [{user: %1$s, group: %1$s, operation: [Read, Describe]},
-                       {principal: 'Team:x', cluster: true, operation: All, deny: true, host: '::1'}]
-                quotas: [{userDefaults: true, client: %1$s, limits: {k: 1e18, l: 0.125}}]
-                groups: [{name: %1$s, config: {k: %1$s}}]
-                schemas: [{subject: %1$s, type: json, schema: '{}', references: {%1$s: %1$s}, metadata: '{"a":1}'}]
-                """.formatted(quoted).replace("{\"<<\":", "{r:"));
+        DeclaredState state = read(
+                """
+                        cluster: %1$s
+                        users: [{name: %1$s, mechanisms: SCRAM-SHA-256}]
+                        acls: [{user: %1$s, group: %1$s, operation: [Read, Describe]},
+                               {principal: 'Team:x', cluster: true, operation: All, deny: true, host: '::1'}]
+                        quotas: [{userDefaults: true, client: %1$s, limits: {k: 1e18, l: 0.125}}]
+                        groups: [{name: %1$s, config: {k: %1$s}}]
+                        schemas: [{subject: %1$s, type: json, schema: '{}', references: {%1$s: %1$s}, metadata: '{"a":1}'}]
+                        """
+                        .formatted(quoted).replace("{\"<<\":", "{r:"));
         String text = written(state);
 
         DeclaredState again = read(text);
@@ -232,7 +242,8 @@ class StateReaderTest {
         assertThat(text).doesNotContain("\u001b");
         assertThat(written(again)).isEqualTo(text);
         assertThat(again.acls().keySet()).isEqualTo(state.acls().keySet());
-        assertThat(again.quotas().getFirst().limits()).containsExactly(Map.entry("k", 1e18), Map.entry("l", 0.125));
+        assertThat(again.quotas().getFirst().limits()).containsExactly(Map.entry("k", 1e18),
+                Map.entry("l", 0.125));
         assertThat(again.groups().getFirst().name()).isEqualTo(state.groups().getFirst().name());
         assertThat(again.groups().getFirst().config().values()).map(DeclaredSetting::value)
                 .containsExactly(state.groups().getFirst().name());

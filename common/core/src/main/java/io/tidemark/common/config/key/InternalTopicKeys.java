@@ -20,7 +20,8 @@ public final class InternalTopicKeys {
             .defaultsTo(DEFAULT_FACTOR, "3, or as many as there are brokers").atLeast(1)
             .changedFrom("3, and no group forms on fewer brokers",
                     "Groups work on a cluster of one or two brokers as well.")
-            .served().doc("The replication factor of the offsets topic, `_schemas` and the audit topic." + IF_SET);
+            .served()
+            .doc("The replication factor of the offsets topic, `_schemas` and the audit topic." + IF_SET);
     public static final ConfigKey<Integer> TRANSACTION_STATE_LOG_NUM_PARTITIONS = TABLE
             .count("transaction.state.log.num.partitions", 50)
             .atLeast(1)

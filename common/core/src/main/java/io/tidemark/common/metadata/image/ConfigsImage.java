@@ -26,7 +26,8 @@ public record ConfigsImage(TreePMap<ConfigResource, ConfigImage> byResource) {
      */
     public boolean isProtected(String topic) {
         String text = of(ConfigResource.topic(topic)).value("deletion.protection.enable");
-        return text == null ? Topic.isInternal(topic) || topic.equals(RegistryTopic.NAME) || AuditTopic.is(topic)
+        return text == null
+                ? Topic.isInternal(topic) || topic.equals(RegistryTopic.NAME) || AuditTopic.is(topic)
                 : Boolean.parseBoolean(text.strip());
     }
 

@@ -92,7 +92,8 @@ final class TopicCreation {
             return new Outcome.Created(existing.id(), existing.partitions().size(),
                     existing.partitions().get(0).replicas().size(), stored(topic));
         Optional<Refusal> refusal = refuseName(topic.name()).or(() -> refuseConfigs(topic))
-                .or(() -> refuseAuditTopic(topic)).or(() -> refuseRestore(topic)).or(() -> refuseByConfigPolicy(topic));
+                .or(() -> refuseAuditTopic(topic)).or(() -> refuseRestore(topic))
+                .or(() -> refuseByConfigPolicy(topic));
         if (refusal.isPresent())
             return new Outcome.Refused(refusal.get());
         return switch (topic.assignments().isEmpty() ? placed(topic)

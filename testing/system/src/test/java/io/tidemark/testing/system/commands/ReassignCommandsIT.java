@@ -50,7 +50,8 @@ class ReassignCommandsIT {
         Path file = Files.writeString(home.resolve("orders.yaml"), "topics: [{name: orders, replicas: 3}]");
         assertThat(run(0, "apply", "-f", file.toString())).contains("replicas: 2 → 3", "Applied 1 change");
         Files.writeString(file, "topics: [{name: orders, replicas: 2}]");
-        assertThat(run(0, "apply", "-f", file.toString(), "--yes")).contains("! deletes copies", "Applied 1 change");
+        assertThat(run(0, "apply", "-f", file.toString(), "--yes")).contains("! deletes copies",
+                "Applied 1 change");
     }
 
     /** Broker 3 is empty now, as a new one is. */

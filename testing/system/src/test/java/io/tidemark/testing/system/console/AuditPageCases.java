@@ -23,16 +23,19 @@ class AuditPageCases extends PageCases {
         cluster.grant("rita", AclOperation.READ, ResourceType.TOPIC, "ledger");
 
         browser.logIn("aud").open("audit?topic=ledger&events=ACLS").reloadUntil("principal=User:rita")
-                .await("User:admin", "principal=User:" + HOSTILE, "Found 2 events", "The trail reaches back to");
+                .await("User:admin", "principal=User:" + HOSTILE, "Found 2 events",
+                        "The trail reaches back to");
         browser.open("audit?topic=ledger&events=READS").await("may be incomplete", "are recorded only if");
 
         cluster.run(ConsoleCluster.ADMIN, "configs", "set", "--topic", "ledger", "audit.operations=read");
-        for (Polling polling = new Polling(); !cluster.run("aud", "audit", "--topic", "ledger", "--events", "reads")
+        for (Polling polling = new Polling(); !cluster
+                .run("aud", "audit", "--topic", "ledger", "--events", "reads")
                 .out().contains("User:rita"); polling.pause())
             cluster.run("rita", "consume", "ledger", "--until-end");
         browser.open("audit?topic=ledger&events=READS").await("User:rita", "are recorded since");
 
-        Command.Ended cut = cluster.run("aud", "audit", "--topic", "ledger", "--user", "admin", "--since", "30d",
+        Command.Ended cut = cluster.run("aud", "audit", "--topic", "ledger", "--user", "admin", "--since",
+                "30d",
                 "--max", "1");
         assertThat(cut.exitCode()).isOne();
         assertThat(cut.out()).contains("added audit.operations=read").hasLineCount(2);

@@ -6,6 +6,7 @@ import io.tidemark.broker.net.affinity.MovePolicy;
 import io.tidemark.broker.net.affinity.ShardAffinity;
 import io.tidemark.broker.net.memory.FrameMemory;
 import io.tidemark.broker.net.security.ConnectionSecurity;
+import io.tidemark.broker.net.usage.UsageByUser;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.NodeConfigs;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -26,8 +27,8 @@ public final class SimulatedClient {
                 new NetLimits(1, 1, 0, 1, 30_000),
                 new RequestMemory(new FrameMemory(1,
                         List.of(new SimulatedScheduler(1).process("broker").shard("shard")), List.of()), 1),
-                new ClientMemoryLimit(1, 1), null, null, null, null, null,
-                plaintext());
+                new ClientMemoryLimit(1, 1), null, null, null,
+                new NetCounters(new UsageByUser(0, SystemClock.INSTANCE)), null, plaintext());
         return new ClientConnection(new EmbeddedChannel(), null,
                 new ShardAffinity(null, new MovePolicy(_ -> 0), SystemClock.INSTANCE), context, null);
     }

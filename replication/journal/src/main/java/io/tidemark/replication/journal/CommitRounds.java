@@ -99,13 +99,15 @@ final class CommitRounds {
         start();
     }
 
-    private void start() {
+    /** Has a round run, also without commits. */
+    void start() {
         if (!isRunning.get() && isRunning.compareAndSet(false, true))
             thread.execute(this::run);
     }
 
     private void run() {
         long startNanos = clock.monotonicNanos();
+        journal.retireExpired();
         for (LogTail log = waiting.poll(); log != null; log = waiting.poll())
             take(log);
         taken.forEach(this::chooseWay);

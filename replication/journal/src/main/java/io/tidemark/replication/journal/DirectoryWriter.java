@@ -201,9 +201,12 @@ public final class DirectoryWriter implements DirectoryWrites {
             setup.timers().schedule(SWEEP_MS, () -> inBackground(() -> {
                 isSweepScheduled.set(false);
                 sweep();
-                if (memory.evictExpired() || memory.pinnedBytes() > 0)
-                    scheduleSweep();
                 journal.abandonIfDeleted();
+                if (journal.hasExpiredSection())
+                    rounds.start();
+                boolean hasFrames = journal.eraseExpired();
+                if (memory.evictExpired() || memory.pinnedBytes() > 0 || hasFrames)
+                    scheduleSweep();
             }));
         } catch (Shard.ShardClosedException stopping) {
             // The shutdown writes all tails.

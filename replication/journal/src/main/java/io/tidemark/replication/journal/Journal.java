@@ -37,13 +37,29 @@ final class Journal {
 
     private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
 
-    /** A section with frames, and the files that they have bytes of. */
-    private record Section(int number, long firstSequence, long sinceMs, Set<JournaledFile> files) {}
+    /** A section with frames. */
+    private static final class Section {
+        final int number;
+        final int staleBytes;
+        final long firstSequence;
+        final long sinceMs;
+        /** The files that its frames have bytes of. */
+        final Set<JournaledFile> files = new LinkedHashSet<>();
+        /** Where the next frame begins. */
+        int end;
+
+        Section(FreeSections.Free free, long firstSequence, long sinceMs) {
+            number = free.number();
+            staleBytes = free.staleBytes();
+            this.firstSequence = firstSequence;
+            this.sinceMs = sinceMs;
+        }
+    }
 
     private final DirectoryWriter writer;
     private final TailLimits limits;
     private final Clock clock;
-    private final Queue<Integer> free = new ConcurrentLinkedQueue<>();
+    private final FreeSections free = new FreeSections();
     /** Those whose checkpoint has not ended, oldest first. Only the last one may get frames. */
     private final Deque<Section> used = new ConcurrentLinkedDeque<>();
     private final AtomicBoolean isGrowing = new AtomicBoolean();
@@ -54,7 +70,6 @@ final class Journal {
     private volatile long growAfterMs = Long.MIN_VALUE;
     private volatile long nextSequence;
     private @Nullable Section current;
-    private int offset;
     private @Nullable Frame frame;
 
     Journal(DirectoryWriter writer, Clock clock) {
@@ -81,18 +96,17 @@ final class Journal {
         int sectionBytes = opened().header().sectionBytes();
         if (frame == null)
             frame = new Frame(writer.memory().allocateBlocks(Math.min(Frame.MAX_BYTES, sectionBytes)));
-        frame.clear(sectionBytes - offset);
+        frame.clear(sectionBytes - Objects.requireNonNull(current).end);
         return fits(entryBytes);
     }
 
     private boolean findRoom(long bytes) {
-        if (current != null && opened().header().sectionBytes() - offset < bytes)
+        if (current != null && opened().header().sectionBytes() - current.end < bytes)
             current = null;
-        Integer number = current == null ? free.poll() : null;
-        if (number != null) {
-            current = new Section(number, nextSequence, clock.monotonicMs(), new LinkedHashSet<>());
+        FreeSections.Free next = current == null ? free.poll() : null;
+        if (next != null) {
+            current = new Section(next, nextSequence, clock.monotonicMs());
             used.add(current);
-            offset = 0;
         }
         checkpointIfDue();
         growIfDue();
@@ -116,9 +130,10 @@ final class Journal {
         ByteBuffer blocks = Objects.requireNonNull(frame).encode(opened().header().salt(), nextSequence++);
         int bytes = blocks.remaining();
         long startNanos = clock.monotonicNanos();
-        opened().write(blocks, Objects.requireNonNull(current).number, offset);
+        Section section = Objects.requireNonNull(current);
+        opened().write(blocks, section.number, section.end);
         writer.counts().journaled(bytes, clock.monotonicNanos() - startNanos);
-        offset += bytes;
+        section.end += bytes;
     }
 
     private JournalFile opened() {
@@ -139,7 +154,7 @@ final class Journal {
             if (file == null)
                 open();
             if (free.isEmpty() && opened().header().sections() < limits.maxSections())
-                free.add(opened().grow());
+                free.addBlank(opened().grow());
         } catch (IOException e) {
             if (!Disk.lackedSpace(e))
                 throw e;
@@ -160,7 +175,7 @@ final class Journal {
             }
             nextSequence = found.header().firstSequence();
             file = found;
-            IntStream.range(0, found.header().sections()).forEach(free::add);
+            IntStream.range(0, found.header().sections()).forEach(free::addBlank);
         });
     }
 
@@ -171,7 +186,7 @@ final class Journal {
         if (isCheckpointing.get() || oldest == null || isCurrent(oldest))
             return;
         // Without a section the journal may be unable to grow, and must not wait until it is half full.
-        if (current != null && used.size() <= limits.maxSections() / 2
+        if (current != null && used.size() <= limits.maxSections() / 2 && !hasExpiredSection()
                 && clock.monotonicMs() - oldest.sinceMs < MAX_AGE_MS)
             return;
         isCheckpointing.set(true);
@@ -208,10 +223,18 @@ final class Journal {
                 sync(next);
                 writer.inBackground(this::syncNext);
             } else if (lanes.decrementAndGet() == 0) {
-                writer.whileOpen(() -> opened().startAt(firstKeptSequence, true));
-                sections.forEach(_ -> free.add(used.removeFirst().number));
+                writer.whileOpen(() -> opened().startAt(firstKeptSequence));
+                for (Section each : sections)
+                    release(each);
                 isCheckpointing.set(false);
             }
+        }
+
+        /** Frames seldom fill a section to its end, where older ones could otherwise stay for ever. */
+        private void release(Section section) throws IOException {
+            opened().erase(section.number, section.end, section.staleBytes);
+            free.add(new FreeSections.Free(section.number, section.end, section.sinceMs));
+            used.removeFirst();
         }
     }
 
@@ -224,7 +247,36 @@ final class Journal {
         writer.forceIfThere(journaled.path());
     }
 
+    /** Has a section checkpointed that a light load has not filled in time, so that it can be erased. */
+    void retireExpired() {
+        if (!hasExpiredSection())
+            return;
+        if (current != null && current.sinceMs <= expiredUpToMs())
+            current = null;
+        checkpointIfDue();
+    }
+
     // ---- on other threads
+
+    boolean hasExpiredSection() {
+        Section oldest = used.peekFirst();
+        return oldest != null && oldest.sinceMs <= expiredUpToMs();
+    }
+
+    private long expiredUpToMs() {
+        return clock.monotonicMs() - limits.keepMs();
+    }
+
+    /** Erases the old frames of at most one section, and returns whether the file still has any frames. Blocks. */
+    boolean eraseExpired() throws IOException {
+        JournalFile open = file;
+        if (open == null || isAbandoned.get())
+            return false;
+        // Some file systems need space to overwrite.
+        if (writer.hasDiskSpace())
+            free.eraseOne(open, expiredUpToMs());
+        return !used.isEmpty() || free.hasFrames();
+    }
 
     /** The bytes that frames can still take, with the sections that the journal may add. */
     long roomBytes() {
@@ -256,7 +308,7 @@ final class Journal {
             return;
         for (JournaledFile each : filesOf(used))
             sync(each);
-        open.startAt(nextSequence, false);
+        open.empty(nextSequence);
         writer.markJournal(false);
     }
 

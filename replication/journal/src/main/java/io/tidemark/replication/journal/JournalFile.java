@@ -42,7 +42,7 @@ final class JournalFile {
                 found,
                 writer.newMutex());
         try {
-            opened.startAt(found.firstSequence(), true);
+            opened.startAt(found.firstSequence());
             disk.syncDirectory(writer.path());
             return opened;
         } catch (IOException e) {
@@ -58,18 +58,30 @@ final class JournalFile {
     /** Adds a section, and returns its number. One thread at a time may call this. */
     int grow() throws IOException {
         int section = header.sections();
-        ByteBuffer zeros = ByteBuffer.allocate(Math.min(ZEROS_BYTES, header.sectionBytes()));
-        for (long at = header.positionOf(section); at < header.positionOf(section + 1); at += zeros
-                .capacity())
-            file.overwrite(zeros.clear(), at);
-        file.force();
+        erase(section, 0, header.sectionBytes());
         change(before -> before.withSections(section + 1));
         return section;
     }
 
+    /** Fills the whole blocks between two offsets of a section with zeros. */
+    void erase(int section, int from, int to) throws IOException {
+        if (from >= to)
+            return;
+        ByteBuffer zeros = ByteBuffer.allocate(Math.min(ZEROS_BYTES, to - from));
+        for (int at = from; at < to; at += zeros.capacity())
+            file.overwrite(zeros.clear().limit(Math.min(zeros.capacity(), to - at)),
+                    header.positionOf(section) + at);
+        file.force();
+    }
+
     /** Gives up the frames before a sequence number. */
-    void startAt(long sequence, boolean isInUse) throws IOException {
-        change(before -> before.startingAt(Math.max(sequence, before.firstSequence()), isInUse));
+    void startAt(long sequence) throws IOException {
+        change(before -> before.startingAt(Math.max(sequence, before.firstSequence())));
+    }
+
+    /** Gives up all frames and sections. */
+    void empty(long nextSequence) throws IOException {
+        headerMutex.run(() -> header = header.empty(file, nextSequence));
     }
 
     private void change(UnaryOperator<JournalHeader> change) throws IOException {

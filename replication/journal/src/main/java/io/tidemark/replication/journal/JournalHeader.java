@@ -35,8 +35,17 @@ record JournalHeader(long salt, int sectionBytes, int sections, long firstSequen
         return new JournalHeader(salt, sectionBytes, count, firstSequence, isInUse);
     }
 
-    JournalHeader startingAt(long sequence, boolean isUsed) {
-        return new JournalHeader(salt, sectionBytes, sections, sequence, isUsed);
+    JournalHeader startingAt(long sequence) {
+        return new JournalHeader(salt, sectionBytes, sections, sequence, true);
+    }
+
+    /** Cuts the file down to a header that needs no frame, so that it keeps no record, and returns that header. */
+    JournalHeader empty(DiskFile file, long nextSequence) throws IOException {
+        JournalHeader emptied = new JournalHeader(salt, sectionBytes, 0, nextSequence, false);
+        emptied.write(file);
+        file.truncate(positionOf(0));
+        file.force();
+        return emptied;
     }
 
     /** Writes and syncs it. */

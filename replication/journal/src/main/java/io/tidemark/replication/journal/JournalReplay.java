@@ -52,8 +52,9 @@ public final class JournalReplay {
             JournalHeader header = scan == null ? null : scan.header();
             if (problem != null)
                 setAside(problem, recordLoss);
-            else if (scan != null && header != null && header.isInUse())
-                empty(header.startingAt(scan.nextSequence(), false));
+            else if (scan != null && header != null
+                    && (header.isInUse() || disk.size(path) > header.positionOf(0)))
+                empty(header, scan.nextSequence());
         }
     }
 
@@ -127,9 +128,9 @@ public final class JournalReplay {
         open.clear();
     }
 
-    private void empty(JournalHeader emptied) throws IOException {
+    private void empty(JournalHeader header, long nextSequence) throws IOException {
         try (DiskFile file = disk.open(path, Disk.Mode.APPEND)) {
-            emptied.write(file);
+            header.empty(file, nextSequence);
         }
     }
 

@@ -99,10 +99,12 @@ final class JournalScan implements AutoCloseable {
     String damageBelow(long sequence) throws IOException {
         if (header == null)
             return "its header is damaged";
-        if (header.isInUse() && file.size() < header.positionOf(header.sections()))
+        // A running node may have recycled sections during the scan, or given them up.
+        long size = file.size();
+        JournalHeader newest = Objects.requireNonNullElse(JournalHeader.read(file), header);
+        if (newest.isInUse() && size < header.positionOf(header.sections()))
             return "it was truncated";
-        // A running node may have recycled sections during the scan.
-        long from = Objects.requireNonNullElse(JournalHeader.read(file), header).firstSequence();
+        long from = newest.firstSequence();
         long to = Math.min(sequence, nextSequence());
         long missing = to - from
                 - frames.stream().filter(each -> each.sequence >= from && each.sequence < to).count();

@@ -12,11 +12,12 @@ import io.tidemark.common.system.DirectMemory;
  * @param inPlaceBytes from this size on, a commit to a saturated disk syncs the segment instead of the journal
  * @param maxSectionBytes the unit in which the journal of a large disk grows and is recycled; a power of two
  * @param maxSections the size of the journal, in sections
+ * @param keepMs after this time a section that is not used again is erased, since its records may have been deleted
  * @param minRoundNanos the least time from one write of the journal to the next while commits queue up
  * @param commitThreads how many segments are written or synced at once for commits
  */
 public record TailLimits(long memoryBytes, boolean isPooled, int backlogBytes, int inPlaceBytes,
-        int maxSectionBytes, int maxSections, long minRoundNanos, int commitThreads) {
+        int maxSectionBytes, int maxSections, long keepMs, long minRoundNanos, int commitThreads) {
     /** The unit of direct I/O, and the most that a torn write of it can damage. */
     static final int BLOCK_BYTES = Disk.DIRECT_BLOCK_BYTES;
 
@@ -29,6 +30,8 @@ public record TailLimits(long memoryBytes, boolean isPooled, int backlogBytes, i
     private static final int IN_PLACE_BYTES = 48 << 10;
     private static final int MAX_SECTION_BYTES = 8 << 20;
     private static final int MAX_SECTIONS = 32;
+    /** As long as the files of deleted segments stay by default. */
+    private static final long KEEP_MS = 60_000;
     /** At most 2,000 writes a second, which leaves a third of such a volume's operations to the segments. */
     private static final long MIN_ROUND_NANOS = 500_000;
 
@@ -53,7 +56,7 @@ public record TailLimits(long memoryBytes, boolean isPooled, int backlogBytes, i
         long bytes = Math.min(DirectMemory.maxBytes(), Runtime.getRuntime().maxMemory()) / MEMORY_ONE_IN;
         return new TailLimits(Math.max(MIN_MEMORY_BYTES, Math.min(bytes, MAX_MEMORY_BYTES) / directories),
                 true,
-                BACKLOG_BYTES, IN_PLACE_BYTES, MAX_SECTION_BYTES, MAX_SECTIONS, MIN_ROUND_NANOS,
+                BACKLOG_BYTES, IN_PLACE_BYTES, MAX_SECTION_BYTES, MAX_SECTIONS, KEEP_MS, MIN_ROUND_NANOS,
                 Math.max(MIN_COMMIT_THREADS, diskThreads));
     }
 

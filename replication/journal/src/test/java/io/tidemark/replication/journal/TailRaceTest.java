@@ -37,7 +37,7 @@ class TailRaceTest {
     };
     /** The memory is so small that appends evict the chunks which readers are copying. */
     private static final TailLimits LIMITS = new TailLimits(256 << 10, true, 64 << 10, 16 << 10, 128 << 10, 4,
-            0, 4);
+            0, 0, 4);
     private static final int LOGS = 4;
     private static final int FILE_BYTES = 6 << 20;
     private static final int MAX_UNCOMMITTED_BYTES = 100_000;

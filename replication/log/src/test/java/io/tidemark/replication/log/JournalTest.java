@@ -298,6 +298,53 @@ class JournalTest {
             node.shard.run(() -> assertThatThrownBy(each::run).hasMessageContaining("a shard would wait"));
     }
 
+    // ---- deleted records
+
+    private boolean journalHas(ByteBuffer batch) throws IOException {
+        ByteBuffer content = ByteBuffer.allocate((int) disk.size(JOURNAL));
+        try (DiskFile file = disk.open(JOURNAL, Disk.Mode.READ)) {
+            file.read(content, 0);
+        }
+        ByteBuffer value = batch.slice(batch.limit() - 50, 40);
+        return IntStream.rangeClosed(0, content.capacity() - value.limit())
+                .anyMatch(at -> content.slice(at, value.limit()).equals(value));
+    }
+
+    @Test
+    void aQuietJournalErasesItsRecordsOnceTheirSegmentsAreSynced() throws IOException {
+        ByteBuffer batch = append(log, 100);
+        assertThat(journalHas(batch)).isTrue();
+
+        scheduler.runUntilIdle(10_000);
+        assertThat(journalHas(batch)).isFalse();
+        losePower();
+        assertThat(endAfterStart()).isEqualTo(3);
+    }
+
+    @Test
+    void aBusyJournalErasesRecordsThatItsLargerFramesDoNotReach() throws IOException {
+        List<ByteBuffer> small = IntStream.range(0, 40).mapToObj(_ -> append(log, 100)).toList();
+        for (int i = 0; i < 40; i++)
+            append(log, 2 * BLOCK);
+
+        for (ByteBuffer each : small)
+            assertThat(journalHas(each)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void neitherACleanStopNorAReplayLeavesRecordsInTheJournal(boolean isClean) throws IOException {
+        ByteBuffer batch = append(log, 100);
+        if (isClean) {
+            node.store.closeCleanly(1);
+            assertThat(journalHas(batch)).isFalse();
+        }
+        losePower();
+
+        assertThat(endAfterStart()).isEqualTo(3);
+        assertThat(journalHas(batch)).isFalse();
+    }
+
     // ---- torn or damaged
 
     @Test

@@ -45,7 +45,7 @@ final class JournalMutations {
             of("a checkpoint frees entries whose segment is not synced", 3, JOURNAL + "Journal",
                     "writer.forceIfThere(journaled.path());", ""),
             of("a section is recycled while the header still needs it", 1, JOURNAL + "Journal",
-                    "opened().startAt(firstKeptSequence, true)", "opened()"),
+                    "opened().startAt(firstKeptSequence)", "opened()"),
             of("the journal is used before the directory is marked", 0, JOURNAL + "Journal",
                     "writer.markJournal(true);", "writer.markJournal(false);"),
             of("a failed sync is tried again", 34, JOURNAL + "DirectoryWriter",

@@ -1,7 +1,7 @@
 package io.tidemark.testing.model.broker;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,8 @@ public final class KnownBroker {
     private final BrokerLearner learner;
     private final BrokerView view;
     private final @Nullable FirstPath firstPath;
-    private final Map<BrokerInput, Reaction> reactions = new HashMap<>(4);
+    /** Inputs contain enums, whose hashes differ between runs, and each run must check the same reactions. */
+    private final Map<BrokerInput, Reaction> reactions = new LinkedHashMap<>(4);
 
     /** @param firstPath null for a new broker */
     KnownBroker(BrokerLearner learner, BrokerView view, @Nullable FirstPath firstPath) {

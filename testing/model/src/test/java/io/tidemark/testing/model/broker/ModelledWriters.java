@@ -16,6 +16,7 @@ import io.tidemark.testing.model.broker.BrokerOutput.WriteAnswer;
 import io.tidemark.testing.model.broker.BrokerView.DoubtQuestion;
 import io.tidemark.testing.model.broker.BrokerView.UnansweredWrite;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -70,9 +71,9 @@ final class ModelledWriters {
         return List.copyOf(unanswered);
     }
 
-    /** Returns the responses since the last call. */
+    /** Returns the responses since the last call. Each goes to another producer, so nobody sees their order. */
     List<WriteAnswer> takeAnswers() {
-        List<WriteAnswer> taken = List.copyOf(answers);
+        List<WriteAnswer> taken = answers.stream().sorted(Comparator.comparing(WriteAnswer::value)).toList();
         answers.clear();
         return taken;
     }

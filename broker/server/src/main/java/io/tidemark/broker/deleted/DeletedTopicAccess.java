@@ -6,12 +6,16 @@ import io.tidemark.broker.operation.OperationRule;
 import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.metadata.record.UuidValues;
+import io.tidemark.common.status.DeletedTopicsPart;
 import io.tidemark.common.status.DeletedTopicsRequest;
+import io.tidemark.common.status.DeletedTopicsResponse;
 import io.tidemark.common.text.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Who may list, undelete and purge deleted topics. ACLs go by name, so a deleted topic has those of the name it had. */
@@ -57,5 +61,12 @@ final class DeletedTopicAccess {
                         : "undeletes topic " + topic + " as "
                                 + Printable.of(request.getUndeleteAs(), MAX_NAME_CHARS))
                 .inMetadata());
+    }
+
+    /** Returns the error of a result, as the audit trail needs it. */
+    static Stream<ApiError> errors(DeletedTopicsPart result) {
+        DeletedTopicsResponse response = result.getDeletedTopics();
+        Errors error = response.getOutcomeUnknown() ? Errors.REQUEST_TIMED_OUT : Errors.INVALID_REQUEST;
+        return response.getError().isEmpty() ? Stream.empty() : Stream.of(new ApiError(error, response.getError()));
     }
 }

@@ -91,8 +91,8 @@ public final class DeletedTopicService implements BrokerService {
         return List.of(
                 new NodeOperation<>(NodeStatusRequest::hasDeletedTopics, NodeStatusRequest::getDeletedTopics,
                         DeletedTopicAccess.rule(broker.authorization().plugin().isPresent()),
-                        OperationAudit.each("ChangeDeletedTopic", DeletedTopicAccess::auditEvents).failingBy(
-                                DeletedTopicsPart.class, part -> part.getDeletedTopics().getError()),
+                        OperationAudit.each("ChangeDeletedTopic", DeletedTopicAccess::auditEvents)
+                                .withErrors(DeletedTopicsPart.class, DeletedTopicAccess::errors),
                         this::handle));
     }
 

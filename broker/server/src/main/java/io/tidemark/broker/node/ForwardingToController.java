@@ -113,7 +113,7 @@ record ForwardingToController(Shard shard, CallSender client) implements Forward
                 case Outcome.NotDone<ByteString> refused ->
                     failed.setError("The controllers have not made the change: " + refused.reason()).build();
                 case Outcome.Unknown<ByteString> unknown ->
-                    failed.setError("It is unknown whether the change was made ("
+                    failed.setOutcomeUnknown(true).setError("It is unknown whether the change was made ("
                             + unknown.reason() + "): check 'tidemark topics list --deleted'.").build();
             };
         } catch (InvalidProtocolBufferException e) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.common.access.AccessSettings;
 import io.tidemark.common.access.Acls;
 import io.tidemark.common.access.StandardAuthorizer;
+import io.tidemark.common.audit.AuditTopic;
 import io.tidemark.common.config.key.SecurityKeys;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
@@ -87,6 +88,16 @@ class SyncRoundTest {
 
         source.allowed.clear();
         world.synchronize();
+        assertThat(aclNames()).isEmpty();
+    }
+
+    @Test
+    void neitherTheAuditTrailNorItsReadersAreCopied() {
+        source.create(AuditTopic.NAME);
+        source.allowed.add(AuditTopic.NAME);
+
+        assertThat(world.synchronize()).isEmpty();
+        assertThat(world.image.topics().topic(AuditTopic.NAME)).isNull();
         assertThat(aclNames()).isEmpty();
     }
 

@@ -2,10 +2,12 @@ package io.tidemark.replication.journal;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
@@ -29,6 +31,8 @@ final class Frame {
     private static final int SEQUENCE_AT = 16;
     private static final int ENTRIES_AT = 24;
     private static final byte[] PADDING = new byte[TailLimits.BLOCK_BYTES];
+    /** A folder and a file. Neither is only dots, so a replay stays within the logs. */
+    private static final Pattern FILE_OF_A_LOG = Pattern.compile("(?!\\.{1,2}/)[^/\0]+/(?!\\.{1,2}$)[^/\0]+");
 
     /** Bytes that belong at a position of a file, whose name is relative to the log directory. */
     record Entry(String name, long generation, long position, ByteBuffer bytes) {}
@@ -82,7 +86,17 @@ final class Frame {
 
     static boolean isIntact(ByteBuffer frame, long salt) {
         int length = claimedLength(frame, salt);
-        return length > 0 && length <= frame.limit() && frame.getInt(CRC_AT) == checksum(frame, length);
+        return length > 0 && length <= frame.limit() && frame.getInt(CRC_AT) == checksum(frame, length)
+                && hasValidEntries(frame);
+    }
+
+    private static boolean hasValidEntries(ByteBuffer frame) {
+        try {
+            return entries(frame).stream()
+                    .allMatch(each -> each.position >= 0 && FILE_OF_A_LOG.matcher(each.name).matches());
+        } catch (BufferUnderflowException | IndexOutOfBoundsException overrun) {
+            return false;
+        }
     }
 
     static long sequence(ByteBuffer frame) {
@@ -97,7 +111,7 @@ final class Frame {
             long generation = rest.getLong();
             long position = rest.getLong();
             int length = rest.getInt();
-            byte[] name = new byte[rest.getShort()];
+            byte[] name = new byte[rest.getChar()];
             rest.get(name);
             entries.add(new Entry(new String(name, StandardCharsets.UTF_8), generation, position,
                     rest.slice(rest.position(), length)));

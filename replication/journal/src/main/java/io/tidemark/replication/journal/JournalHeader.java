@@ -70,10 +70,17 @@ record JournalHeader(long salt, int sectionBytes, int sections, long firstSequen
             if (version != VERSION)
                 throw new IOException(
                         FILE_NAME + " has version " + version + ", which a later release has written");
-            return new JournalHeader(block.getLong(), block.getInt(), block.getInt(), block.getLong(),
-                    block.get() != 0);
+            JournalHeader found = new JournalHeader(block.getLong(), block.getInt(), block.getInt(),
+                    block.getLong(), block.get() != 0);
+            if (found.isPossible())
+                return found;
         }
         return null;
+    }
+
+    private boolean isPossible() {
+        return sectionBytes > 0 && sectionBytes % TailLimits.BLOCK_BYTES == 0 && sections >= 0
+                && firstSequence >= 0;
     }
 
     private static int checksum(ByteBuffer block) {

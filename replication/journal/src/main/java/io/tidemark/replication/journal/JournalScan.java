@@ -33,8 +33,9 @@ final class JournalScan implements AutoCloseable {
         if (header == null || !header.isInUse())
             return;
         window = ByteBuffer.allocate(2 * Math.min(Frame.MAX_BYTES, header.sectionBytes())).limit(0);
-        for (int section = 0; section < header.sections(); section++)
-            scan(header, header.positionOf(section), header.positionOf(section + 1));
+        long end = Math.min(file.size(), header.positionOf(header.sections()));
+        for (int section = 0; header.positionOf(section) < end; section++)
+            scan(header, header.positionOf(section), Math.min(end, header.positionOf(section + 1)));
         frames.sort(Comparator.comparingLong(FrameAt::sequence));
     }
 

@@ -52,6 +52,13 @@ public final class FuzzInput {
         return new String(bytes, start, end - start, UTF_8);
     }
 
+    /** Returns so many bytes, of which those beyond the end are zeros. */
+    public byte[] bytes(int count) {
+        byte[] taken = Arrays.copyOfRange(bytes, position, position + count);
+        position = Math.min(position + count, bytes.length);
+        return taken;
+    }
+
     public byte[] rest() {
         return Arrays.copyOfRange(bytes, position, bytes.length);
     }

@@ -12,6 +12,7 @@ import io.tidemark.broker.rest.write.WriteBodyFuzzer;
 import io.tidemark.broker.scheduler.ScheduleFuzzer;
 import io.tidemark.broker.search.BatchFuzzer;
 import io.tidemark.broker.search.FilterFuzzer;
+import io.tidemark.common.admin.declared.DeclaredStateFuzzer;
 import io.tidemark.common.config.ConfigFuzzer;
 import io.tidemark.common.sasl.SaslFuzzer;
 import io.tidemark.common.schema.parse.PayloadFuzzer;
@@ -23,6 +24,7 @@ import io.tidemark.deploy.adopt.KafkaMetadataFuzzer;
 import io.tidemark.deploy.container.VariablesFuzzer;
 import io.tidemark.deploy.recover.RecoveryFuzzer;
 import io.tidemark.deploy.recover.StoredLogFuzzer;
+import io.tidemark.replication.journal.JournalFuzzer;
 import io.tidemark.replication.tier.RemoteObjectFuzzer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,12 +42,14 @@ public final class FuzzTargets {
             Map.entry("backups", BackupFuzzer::new),
             Map.entry("batches", BatchFuzzer::new),
             Map.entry("config", ConfigFuzzer::new),
+            Map.entry("declared-state", DeclaredStateFuzzer::new),
             Map.entry("filters", FilterFuzzer::new),
             Map.entry("http-event-ids", EventIdFuzzer::new),
             Map.entry("http-queues", QueueBodyFuzzer::new),
             Map.entry("http-reads", RouteFuzzer::new),
             Map.entry("http-senders", SenderFuzzer::new),
             Map.entry("http-writes", WriteBodyFuzzer::new),
+            Map.entry("journal", JournalFuzzer::new),
             Map.entry("kafka-metadata", KafkaMetadataFuzzer::new),
             Map.entry("patterns", PatternFuzzer::new),
             Map.entry("payloads", PayloadFuzzer::new),

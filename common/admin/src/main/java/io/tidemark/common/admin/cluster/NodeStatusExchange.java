@@ -36,8 +36,8 @@ import org.apache.kafka.common.utils.Time;
 
 /**
  * One connection to one node, for one request. It sends ApiVersions first, which every node serves on a connection with
- * the right security protocol: if the node closes the connection only after that, it does not know NodeStatus. Owned by
- * one thread, which it blocks until the deadline at most.
+ * the right security protocol: if the node closes the connection only after that, it does not know NodeStatus, or has
+ * just ended. Owned by one thread, which it blocks until the deadline at most.
  */
 final class NodeStatusExchange {
     private static final String CONNECTION = "node";
@@ -66,7 +66,18 @@ final class NodeStatusExchange {
         this.deadlineMs = time.hiResClockMs() + timeout.toMillis();
     }
 
+    /** Only a node that also drops a second connection counts as one that does not know the request. */
     NodeStatusResult ask(Node node, NodeStatusRequest request) {
+        NodeStatusResult first = askOnce(node, request);
+        if (!(first instanceof NotSupported))
+            return first;
+        // The request itself is not repeated, since it may have changed something.
+        NodeStatusResult probe = askOnce(node, NodeStatusRequest.getDefaultInstance());
+        return probe instanceof NotSupported ? probe
+                : new NotAnswered(Reason.DISCONNECTED, "it closed the connection before it answered");
+    }
+
+    private NodeStatusResult askOnce(Node node, NodeStatusRequest request) {
         try (Metrics metrics = new Metrics(); Connections selector = transport.connections(config, metrics)) {
             connect(selector, new InetSocketAddress(transport.resolve(node.host()), node.port()));
             exchange(selector, ApiKeys.API_VERSIONS.id, (short) 0, NO_BODY);

@@ -85,6 +85,21 @@ class NodeStatusClientTest {
     }
 
     @Test
+    void nodeThatEndsOrDropsOneConnectionIsNotTakenForKafka() throws Exception {
+        Node killed = serve(1, (apiKey, _) -> {
+            if (apiKey == ApiKeys.API_VERSIONS.id)
+                return VERSIONS;
+            servers.getFirst().close();
+            return null;
+        });
+        assertReason(ask(killed, LONG), Reason.DISCONNECTED);
+
+        Node dropping = serve(2, (apiKey, body) -> apiKey == ApiKeys.API_VERSIONS.id ? VERSIONS
+                : body.hasRemaining() ? null : new byte[0]);
+        assertReason(ask(dropping, LONG), Reason.DISCONNECTED);
+    }
+
+    @Test
     void silentNodeDelaysNoOther() throws Exception {
         Node silent = serve(1, (_, _) -> {
             Thread.currentThread().join();
@@ -123,10 +138,12 @@ class NodeStatusClientTest {
         ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         servers.add(server);
         Thread.ofVirtual().start(() -> {
-            try (Socket connection = server.accept()) {
-                serve(connection, behaviour);
-            } catch (IOException | InterruptedException end) {
-                // The test is over, or the client has closed the connection.
+            while (!server.isClosed()) {
+                try (Socket connection = server.accept()) {
+                    serve(connection, behaviour);
+                } catch (IOException | InterruptedException end) {
+                    // The test is over, or the client has closed the connection.
+                }
             }
         });
         return new Node(id, "127.0.0.1", server.getLocalPort());

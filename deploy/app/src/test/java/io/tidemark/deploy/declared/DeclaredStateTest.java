@@ -196,11 +196,20 @@ class DeclaredStateTest {
     void theSameChangeOfTwoTopicsIsALossOnlyForTheOneWithRecords() throws IOException {
         apply("topics: [{name: $.empty}, {name: $.full}]");
         run(0, "produce $.full --whole-file " + root.resolve(team).resolve("team.yaml"));
-        declare("topics: [{name: $.empty, config: &c {retention.ms: 30}}, {name: $.full, config: *c}]");
+        declare("topics: [{name: $.empty, config: &c {retention.ms: 30s}}, {name: $.full, config: *c}]");
 
         assertThat(run(3, "diff")).containsSubsequence("$.empty", "deletes no records yet",
                 "need a confirmation",
                 "$.full", "! deletes", "1 record", "2 to update, 1 of them to confirm");
+    }
+
+    @Test
+    void aRetentionWithoutItsUnitNeedsAConfirmationEvenForAnEmptyTopic() throws IOException {
+        apply("topics: [{name: $.empty}]");
+        declare("topics: [{name: $.empty, config: {retention.ms: 7}}]");
+
+        assertThat(run(1, "apply")).contains("! deletes no records yet, but would keep hardly any new ones");
+        run(1, "configs set --topic $.empty retention.ms=7");
     }
 
     @Test
@@ -336,7 +345,8 @@ class DeclaredStateTest {
                 """);
 
         declare("scope: {users: $-*}\nusers: []");
-        assertThat(runAs("$-ci", 0, "apply --prune")).contains("- user $-old", "- acl allow User:$-old",
+        assertThat(runAs("$-ci", 1, "apply --prune")).contains("its password cannot be brought back");
+        assertThat(runAs("$-ci", 0, "apply --prune --yes")).contains("- user $-old", "- acl allow User:$-old",
                 "user $-ci: your own login", "your own rights");
         runAs("$-ci", 0, "diff --prune");
 

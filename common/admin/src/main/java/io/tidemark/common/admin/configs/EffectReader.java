@@ -106,8 +106,11 @@ final class EffectReader {
     private boolean isRoutine() {
         return isOfTopic() && unset.isEmpty() && RETENTION_KEYS.containsAll(changedKeys) && !reduced.isEmpty()
                 && reduced.keySet().stream()
-                        .allMatch(each -> each instanceof Reduction.Expiry(long ms, long bytes)
-                                && Math.min(ms, bytes) >= MIN_ROUTINE_LIMIT);
+                        .allMatch(each -> each instanceof Reduction.Expiry expiry && !hasWrongUnit(expiry));
+    }
+
+    private static boolean hasWrongUnit(Reduction.Expiry expiry) {
+        return Math.min(expiry.ms(), expiry.bytes()) < MIN_ROUTINE_LIMIT;
     }
 
     // ---- settings
@@ -247,8 +250,7 @@ final class EffectReader {
     private Consequence measure(Reduction reduction, Set<String> names) throws CommandException {
         RecordCounter counter = inputs.counter(names);
         return switch (reduction) {
-            case Reduction.Expiry(long ms, long bytes) ->
-                say("deletes %s", counter.beyond(ms, bytes, false), true, "deletes no records yet");
+            case Reduction.Expiry expiry -> measure(expiry, counter);
             case Reduction.LocalExpiry(long ms, long bytes, boolean isBacklogDeleted) -> say(isBacklogDeleted
                     ? "removes %s from the disks, and loses those that wait too long for their upload"
                     : "removes %s from the disks, once they are in remote storage",
@@ -266,6 +268,13 @@ final class EffectReader {
             case Reduction.UncleanElection _ -> say("loses %s by elections in partitions that have no leader",
                     counter.leaderless(), true, "loses no records now, but may in a later election");
         };
+    }
+
+    private Consequence measure(Reduction.Expiry expiry, RecordCounter counter) throws CommandException {
+        RecordCount count = counter.beyond(expiry.ms(), expiry.bytes(), false);
+        return count.isNone() && hasWrongUnit(expiry)
+                ? new Consequence("deletes no records yet, but would keep hardly any new ones", true)
+                : say("deletes %s", count, true, "deletes no records yet");
     }
 
     private Consequence say(String pattern, RecordCount count, boolean isLoss, String ifNone) {

@@ -29,7 +29,7 @@ public record SettingsEffect(List<Transition> transitions, List<Consequence> con
      * One way in which less is kept.
      *
      * @param text the rest of a sentence about the change, such as "deletes about 3,000 records"
-     * @param isLoss whether data that exists now would be gone for good, or might be
+     * @param isLoss whether data that exists now would be gone for good, or might be, or new data could not stay
      */
     public record Consequence(String text, boolean isLoss) {}
 

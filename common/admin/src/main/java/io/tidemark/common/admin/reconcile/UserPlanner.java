@@ -13,6 +13,7 @@ import io.tidemark.common.admin.declared.DeclaredState.DeclaredUser;
 import io.tidemark.common.admin.declared.DeclaredState.Section;
 import io.tidemark.common.admin.reconcile.Difference.Action;
 import io.tidemark.common.admin.reconcile.Difference.ResourceName;
+import io.tidemark.common.admin.reconcile.Difference.RiskKind;
 import io.tidemark.common.admin.reconcile.Step.Outcome;
 import io.tidemark.common.admin.text.Wording;
 import java.util.ArrayList;
@@ -190,7 +191,10 @@ final class UserPlanner {
         }
         if (!planning.prunes(name, part, planning.isInScope(NameKind.USERS, name.name())))
             return false;
-        removals.add(name.to(Action.REMOVE, isWholeUser ? List.of() : List.of(part)),
+        removals.add(isWholeUser
+                ? name.to(Action.REMOVE, List.of()).risking(RiskKind.DATA,
+                        "its clients are disconnected, and its password cannot be brought back")
+                : name.to(Action.REMOVE, List.of(part)),
                 UserChange.of(name.name(), mechanisms,
                         each -> new UserScramCredentialDeletion(name.name(), each)));
         return true;

@@ -101,7 +101,7 @@
     <protobuf.version>4.37.1</protobuf.version>
     <!-- The code of protoc 4.37 falls through switch cases, which -Xlint refuses; older code works with a newer runtime. -->
     <protoc.version>4.36.1</protoc.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <hppc.version>0.13.0</hppc.version>
     <re2j.version>1.9</re2j.version>
     <bouncycastle.version>1.87</bouncycastle.version>

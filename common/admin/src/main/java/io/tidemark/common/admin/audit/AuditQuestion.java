@@ -62,12 +62,18 @@ public record AuditQuestion(Set<EventCategory> categories, String topic, String 
     /** Includes the reports of losses and the summaries of floods, since the events that they count may have matched. */
     boolean matches(AuditEntry entry) {
         if (entry.kind() == Kind.LOSS)
-            return true;
+            return isAffectedBy(entry);
         boolean isSummary = isSummary(entry);
         return (categories.isEmpty() || categories.stream().anyMatch(each -> each.includes(entry)))
                 && meets(user, name -> isPrincipalOf(entry.actor().user(), name)
                         || (isSummary && entry.actor().user().isEmpty()))
                 && (isSummary || matchesContent(entry));
+    }
+
+    /** What a broker loses never includes a change of the metadata, such as one of ACLs or quotas. */
+    boolean isAffectedBy(AuditEntry loss) {
+        return loss.resource().equals(AuditResource.CLUSTER) || categories.isEmpty()
+                || !Set.of(EventCategory.ACLS, EventCategory.QUOTAS).containsAll(categories);
     }
 
     /** Returns whether an event counts refusals or failures that were too many to name. */

@@ -3,6 +3,7 @@ package io.tidemark.common.admin.audit;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.records.SearchCursor.Span;
 import io.tidemark.common.admin.text.ConsoleText;
+import io.tidemark.common.audit.AuditEntry;
 import io.tidemark.common.audit.AuditEntry.Kind;
 import io.tidemark.common.audit.AuditTopic;
 import java.time.Duration;
@@ -36,6 +37,7 @@ final class TrailSearch {
     private final LongSummaryStatistics lossesMs = new LongSummaryStatistics();
     private long lost;
     private boolean isLossUncounted;
+    private boolean mayLackAttempts;
     private long unreadable;
 
     TrailSearch(AuditQuestion question, NewestEvents found, Caveats caveats) {
@@ -82,13 +84,20 @@ final class TrailSearch {
         }
         Instant time = event.event().time();
         // A loss is reported afterwards, so one after the period may be of events within it.
-        if (event.entry().kind() == Kind.LOSS && !question.period().beginsAfter(time)) {
-            lossesMs.accept(time.toEpochMilli());
-            lost += event.entry().count();
-            isLossUncounted |= event.entry().count() == 0;
-        }
+        if (event.entry().kind() == Kind.LOSS && !question.period().beginsAfter(time))
+            addLoss(event.entry(), time);
         if (question.period().includes(time) && question.matches(event.entry()))
             found.add(event);
+    }
+
+    private void addLoss(AuditEntry loss, Instant time) {
+        if (!question.isAffectedBy(loss)) {
+            mayLackAttempts = true;
+            return;
+        }
+        lossesMs.accept(time.toEpochMilli());
+        lost += loss.count();
+        isLossUncounted |= loss.count() == 0;
     }
 
     private void reportOmissions(TrailPartition partition, PartitionScan scan) {
@@ -109,6 +118,9 @@ final class TrailSearch {
                                     + ConsoleText.count(lost, "event"),
                     lossesMs.getCount() == 1 ? "at " : "between " + caveats.time(lossesMs.getMin()) + " and ",
                     caveats.time(lossesMs.getMax())));
+        else if (mayLackAttempts)
+            caveats.add("A broker may have lost events. No such change is missing, but a failed attempt may be.",
+                    false);
         if (unreadable > 0)
             caveats.addGap("Skipped " + ConsoleText.count(unreadable, "record")
                     + " that this release cannot read as events.");

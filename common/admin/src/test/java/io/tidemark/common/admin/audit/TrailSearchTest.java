@@ -12,6 +12,7 @@ import io.tidemark.common.admin.records.SearchLeaders;
 import io.tidemark.common.audit.AuditActor;
 import io.tidemark.common.audit.AuditEntry;
 import io.tidemark.common.audit.AuditEntry.Kind;
+import io.tidemark.common.audit.AuditEntry.Result;
 import io.tidemark.common.audit.AuditEvent;
 import io.tidemark.common.audit.AuditJson;
 import io.tidemark.common.audit.AuditResource;
@@ -201,6 +202,19 @@ class TrailSearchTest {
         assertThat(answer.gaps())
                 .containsExactly(
                         "The trail has lost at least 7 events, which it reported between hour 5 and hour 9.");
+    }
+
+    @Test
+    void whatABrokerHasLostIsNoGapAmongChangesOfAcls() throws CommandException {
+        append(0, 1, 1, AuditEntry.loss(AuditResource.broker(1), 0, Result.UNKNOWN, "It was killed."));
+        assertThat(ask().isComplete()).isFalse();
+
+        categories = Set.of(EventCategory.ACLS);
+        assertThat(ask().isComplete()).isTrue();
+        assertThat(ask().notes()).anyMatch(each -> each.contains("a failed attempt may be"));
+
+        append(0, 2, 2, LOSS.withCount(3));
+        assertThat(ask().isComplete()).isFalse();
     }
 
     @Test

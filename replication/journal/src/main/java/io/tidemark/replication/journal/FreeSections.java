@@ -46,12 +46,11 @@ final class FreeSections {
     void eraseOne(JournalFile file, long beforeMs) throws IOException {
         if (!isErasing.compareAndSet(false, true))
             return;
-        for (Free each : sections) {
-            if (each.staleBytes > 0 && each.sinceMs <= beforeMs && sections.remove(each)) {
-                file.erase(each.number, 0, each.staleBytes);
-                addBlank(each.number);
-                break;
-            }
+        Free old = sections.stream().filter(each -> each.staleBytes > 0 && each.sinceMs <= beforeMs).findFirst()
+                .orElse(null);
+        if (old != null && sections.remove(old)) {
+            file.erase(old.number, 0, old.staleBytes);
+            addBlank(old.number);
         }
         isErasing.set(false);
     }

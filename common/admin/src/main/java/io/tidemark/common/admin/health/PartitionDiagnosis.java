@@ -107,6 +107,8 @@ final class PartitionDiagnosis {
         SlowDisk stalledDisk = stalledDisk(partition, id);
         if (stalledDisk != null)
             return new OnStalledDisk(id, stalledDisk.getDirectory(), sinceMs);
+        if (broker.condition() == BrokerCondition.UNREACHABLE)
+            return new OnUnavailableBroker(broker, sinceMs);
         Behind behind = new Behind(id, sinceMs,
                 known != null && known.hasLagRecords() ? (Long) known.getLagRecords() : null,
                 known != null && known.hasLastFetchMs() ? (Long) known.getLastFetchMs() : null);

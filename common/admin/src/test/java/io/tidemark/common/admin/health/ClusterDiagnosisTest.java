@@ -128,6 +128,14 @@ class ClusterDiagnosisTest {
     }
 
     @Test
+    void anUnreachableBrokerIsNotSaidToAnswerWhenItsReplicaFallsOutOfSync() {
+        List<HealthFinding> findings = new ClusterFixture()
+                .partition(new ObservedPartition("orders", 0, 1, List.of(1, 2, 3), List.of(1, 3)), 3).silent(2)
+                .findings();
+        assertThat(findings).map(HealthFinding::text).isNotEmpty().noneMatch(each -> each.contains("answers, but"));
+    }
+
+    @Test
     void aReplicaOnAnUnknownBrokerIsNamed() {
         HealthFinding finding = only(new ClusterFixture()
                 .partition(new ObservedPartition("orders", 0, 1, List.of(1, 2, 7), List.of(1, 2)), 1)

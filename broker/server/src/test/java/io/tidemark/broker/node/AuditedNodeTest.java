@@ -207,7 +207,7 @@ class AuditedNodeTest {
         assertThatThrownBy(() -> admin.deleteTopics(List.of(AuditTopic.NAME)).all().get())
                 .hasCauseInstanceOf(PolicyViolationException.class);
         Map.of("retention.ms", "1", "retention.bytes", "1", "cleanup.policy", "compact", "max.message.bytes",
-                "1")
+                "1", "audit.operations", "write")
                 .forEach((key, value) -> assertThatThrownBy(() -> admin.incrementalAlterConfigs(
                         Map.of(new ConfigResource(ConfigResource.Type.TOPIC, AuditTopic.NAME),
                                 List.of(new AlterConfigOp(new ConfigEntry(key, value),

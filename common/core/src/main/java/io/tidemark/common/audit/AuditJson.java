@@ -10,6 +10,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.Locale;
@@ -18,6 +20,9 @@ import java.util.Optional;
 
 /** Writes and reads an event in the JSON format of CloudEvents 1.0. An event is one line of UTF-8. */
 public final class AuditJson {
+    /** Always has milliseconds, so that times can be sorted as texts. */
+    public static final DateTimeFormatter TIME = new DateTimeFormatterBuilder().appendInstant(3)
+            .toFormatter(Locale.ROOT);
     /** The value of a record's header {@code content-type}, by which CloudEvents' libraries recognize the format. */
     public static final String CONTENT_TYPE = "application/cloudevents+json; charset=UTF-8";
     private static final String TYPE_PREFIX = "io.tidemark.audit.";
@@ -33,7 +38,7 @@ public final class AuditJson {
             json.writeStringField("id", event.id());
             json.writeStringField("source", SOURCE_PREFIX + event.clusterId());
             json.writeStringField("type", TYPE_PREFIX + text(event.entry().kind()));
-            json.writeStringField("time", event.time().toString());
+            json.writeStringField("time", TIME.format(event.time()));
             // CloudEvents forbids control characters in attributes. The data has the exact name.
             json.writeStringField("subject", Printable.of(event.entry().resource().toString()));
             json.writeStringField("datacontenttype", "application/json");

@@ -34,6 +34,14 @@ class AuditJsonTest {
     }
 
     @Test
+    void aWholeSecondHasItsMillisecondsToo() {
+        AuditEvent event = new AuditEvent("3-41", "c1", 2, Instant.parse("2027-01-09T10:15:30Z"),
+                AuditEntry.of(Kind.READ, ANN, "Fetch", AuditResource.topic("orders")));
+
+        assertThat(new String(AuditJson.write(event), UTF_8)).contains("10:15:30.000Z");
+    }
+
+    @Test
     void namesStayTextOnOneLine() {
         String name = "a\"},\n\u0000\ud83d \u00e9";
         AuditEvent event = event(AuditEntry.of(Kind.REFUSAL, new AuditActor(name, ""), "JoinGroup",

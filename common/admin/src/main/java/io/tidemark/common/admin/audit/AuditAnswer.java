@@ -3,6 +3,7 @@ package io.tidemark.common.admin.audit;
 import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.Csv;
 import io.tidemark.common.audit.AuditEntry;
+import io.tidemark.common.audit.AuditJson;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +44,7 @@ public record AuditAnswer(List<StoredEvent> events, Optional<Instant> cutAt, Lis
         out.print("time,user,address,type,action,resource type,resource name,outcome,details,id,count\r\n");
         for (StoredEvent each : events) {
             AuditEntry entry = each.entry();
-            out.print(Stream.of(each.event().time().toString(), entry.actor().user(), entry.actor().address(),
+            out.print(Stream.of(AuditJson.TIME.format(each.event().time()), entry.actor().user(), entry.actor().address(),
                     each.kind(), entry.action(), entry.resource().type(), entry.resource().name(),
                     each.outcome(),
                     String.join("; ", each.phrases()), each.event().id())

@@ -168,8 +168,8 @@ final class UserPlanner {
         }
         if (change.action() == Action.UPDATE && planning.caller().is(UserNames.principal(user.name())))
             plan.refuse(name(user),
-                    "this is your own login; apply it as another user, or change it with 'tidemark"
-                            + " users set-password'");
+                    "this is your own login; give it no password here, apply it as another user, or change it"
+                            + " with 'tidemark users set-password'");
         else if (password != null)
             passwords.add(change, UserChange.of(user.name(), mechanisms,
                     each -> UserCredentials.upsertion(user.name(), each, password)), PASSWORD_WEIGHT);

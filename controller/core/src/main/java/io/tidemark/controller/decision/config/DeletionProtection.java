@@ -1,5 +1,6 @@
 package io.tidemark.controller.decision.config;
 
+import io.tidemark.common.audit.AuditTopic;
 import io.tidemark.common.config.InternalTopics;
 import io.tidemark.common.config.NodeConfig;
 import io.tidemark.common.config.TopicConfig;
@@ -41,11 +42,18 @@ public final class DeletionProtection {
                 + " upgrade all nodes, then run 'tidemark features upgrade'."));
     }
 
-    /** Refuses a change by which a protected topic would keep fewer records. */
+    /** Refuses a change by which a protected topic would keep fewer records, or the audit topic not name its readers. */
     static Optional<Refusal> refuseChange(ClusterImage image, String topic, TopicConfig before,
             TopicConfig after) {
-        return image.configs().isProtected(topic)
-                ? shortening(before, after).map(what -> refusal(topic, what)) : Optional.empty();
+        if (!image.configs().isProtected(topic))
+            return Optional.empty();
+        if (AuditTopic.is(topic) && recordsReads(before) && !recordsReads(after))
+            return Optional.of(refusal(topic, "reads that are not recorded"));
+        return shortening(before, after).map(what -> refusal(topic, what));
+    }
+
+    private static boolean recordsReads(TopicConfig topic) {
+        return topic.get(TopicKeys.AUDIT_OPERATIONS).contains("read");
     }
 
     /** The same for new values of one broker or of all, which protected topics may inherit. */

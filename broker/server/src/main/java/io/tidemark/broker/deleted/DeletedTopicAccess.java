@@ -67,6 +67,7 @@ final class DeletedTopicAccess {
     static Stream<ApiError> errors(DeletedTopicsPart result) {
         DeletedTopicsResponse response = result.getDeletedTopics();
         Errors error = response.getOutcomeUnknown() ? Errors.REQUEST_TIMED_OUT : Errors.INVALID_REQUEST;
-        return response.getError().isEmpty() ? Stream.empty() : Stream.of(new ApiError(error, response.getError()));
+        return response.getError().isEmpty() ? Stream.empty()
+                : Stream.of(new ApiError(error, response.getError()));
     }
 }

@@ -19,7 +19,8 @@ class DeletedTopicAuditTest {
                 .auditEvents(DeletedTopicsRequest.newBuilder().setTopic("a").setUndeleteAs("b").build())
                 .findAny().orElseThrow();
         DeletedTopicsPart result = DeletedTopicsPart.newBuilder()
-                .setDeletedTopics(DeletedTopicsResponse.newBuilder().setError(error).setOutcomeUnknown(isUnknown))
+                .setDeletedTopics(
+                        DeletedTopicsResponse.newBuilder().setError(error).setOutcomeUnknown(isUnknown))
                 .build();
 
         assertThat(draft.withErrors(DeletedTopicAccess.errors(result).toList())

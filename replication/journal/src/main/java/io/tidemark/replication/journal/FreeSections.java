@@ -46,7 +46,8 @@ final class FreeSections {
     void eraseOne(JournalFile file, long beforeMs) throws IOException {
         if (!isErasing.compareAndSet(false, true))
             return;
-        Free old = sections.stream().filter(each -> each.staleBytes > 0 && each.sinceMs <= beforeMs).findFirst()
+        Free old = sections.stream().filter(each -> each.staleBytes > 0 && each.sinceMs <= beforeMs)
+                .findFirst()
                 .orElse(null);
         if (old != null && sections.remove(old)) {
             file.erase(old.number, 0, old.staleBytes);

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** Puts the product's tails and journal on a simulated disk. */
 public final class SimulatedTails {
     /** So small that a few records fill a section, saturate the disk, and leave the memory. */
-    public static final TailLimits TINY = new TailLimits(1 << 20, false, 12 << 10, 4 << 10, 32 << 10, 4, 2_000, 0,
+    public static final TailLimits TINY = new TailLimits(1 << 20, false, 12 << 10, 4 << 10, 32 << 10, 4,
+            2_000, 0,
             2);
     /** The product's thresholds, with a tail and a journal that take little of the simulation's heap. */
     public static final TailLimits USUAL = new TailLimits(8 << 20, false, 512 << 10, 48 << 10, 128 << 10, 4,

@@ -36,7 +36,8 @@ public final class JournalFuzzer implements FuzzTarget {
 
     private static byte[] frame(int sequence, long position) {
         byte[] name = DATA.relativize(SEGMENT).toString().getBytes(UTF_8);
-        ByteBuffer entry = ByteBuffer.allocate(BLOCK).putLong(GENERATION).putLong(position).putInt(Integer.BYTES)
+        ByteBuffer entry = ByteBuffer.allocate(BLOCK).putLong(GENERATION).putLong(position)
+                .putInt(Integer.BYTES)
                 .putShort((short) name.length).put(name).putInt(sequence).flip();
         return FuzzInput.of(sequence, entry.remaining(), entry);
     }
@@ -74,7 +75,8 @@ public final class JournalFuzzer implements FuzzTarget {
 
     private static void writeJournal(Disk disk, FuzzInput in) throws IOException {
         ByteBuffer fields = ByteBuffer.wrap(in.bytes(HEADER_BYTES));
-        JournalHeader header = new JournalHeader(SALT, fields.getInt(), fields.getInt(), fields.getLong(), true);
+        JournalHeader header = new JournalHeader(SALT, fields.getInt(), fields.getInt(), fields.getLong(),
+                true);
         try (DiskFile file = disk.open(DATA.resolve(JournalHeader.FILE_NAME), Disk.Mode.APPEND)) {
             header.write(file);
             for (int block = 0; block < BLOCKS; block++) {

@@ -44,10 +44,12 @@ public record AuditAnswer(List<StoredEvent> events, Optional<Instant> cutAt, Lis
         out.print("time,user,address,type,action,resource type,resource name,outcome,details,id,count\r\n");
         for (StoredEvent each : events) {
             AuditEntry entry = each.entry();
-            out.print(Stream.of(AuditJson.TIME.format(each.event().time()), entry.actor().user(), entry.actor().address(),
-                    each.kind(), entry.action(), entry.resource().type(), entry.resource().name(),
-                    each.outcome(),
-                    String.join("; ", each.phrases()), each.event().id())
+            out.print(Stream
+                    .of(AuditJson.TIME.format(each.event().time()), entry.actor().user(),
+                            entry.actor().address(),
+                            each.kind(), entry.action(), entry.resource().type(), entry.resource().name(),
+                            each.outcome(),
+                            String.join("; ", each.phrases()), each.event().id())
                     .map(cell -> Csv.quote(ConsoleText.escape(cell)))
                     .collect(Collectors.joining(",", "", "," + entry.count() + "\r\n")));
         }

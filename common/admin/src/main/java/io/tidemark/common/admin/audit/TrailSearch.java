@@ -119,7 +119,8 @@ final class TrailSearch {
                     lossesMs.getCount() == 1 ? "at " : "between " + caveats.time(lossesMs.getMin()) + " and ",
                     caveats.time(lossesMs.getMax())));
         else if (mayLackAttempts)
-            caveats.add("A broker may have lost events. No such change is missing, but a failed attempt may be.",
+            caveats.add(
+                    "A broker may have lost events. No such change is missing, but a failed attempt may be.",
                     false);
         if (unreadable > 0)
             caveats.addGap("Skipped " + ConsoleText.count(unreadable, "record")

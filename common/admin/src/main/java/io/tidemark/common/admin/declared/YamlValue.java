@@ -174,7 +174,8 @@ record YamlValue(Node node, String name, SourceLine at) {
     String textOrEmpty() throws CommandException {
         ScalarNode scalar = as(ScalarNode.class, "a single value");
         if (scalar.getTag().equals(Tag.NULL))
-            throw error("has no value; put quotes around an empty text, the word null, or a text with a comma in braces");
+            throw error(
+                    "has no value; put quotes around an empty text, the word null, or a text with a comma in braces");
         return scalar.getValue();
     }
 

@@ -130,9 +130,11 @@ class ClusterDiagnosisTest {
     @Test
     void anUnreachableBrokerIsNotSaidToAnswerWhenItsReplicaFallsOutOfSync() {
         List<HealthFinding> findings = new ClusterFixture()
-                .partition(new ObservedPartition("orders", 0, 1, List.of(1, 2, 3), List.of(1, 3)), 3).silent(2)
+                .partition(new ObservedPartition("orders", 0, 1, List.of(1, 2, 3), List.of(1, 3)), 3)
+                .silent(2)
                 .findings();
-        assertThat(findings).map(HealthFinding::text).isNotEmpty().noneMatch(each -> each.contains("answers, but"));
+        assertThat(findings).map(HealthFinding::text).isNotEmpty()
+                .noneMatch(each -> each.contains("answers, but"));
     }
 
     @Test

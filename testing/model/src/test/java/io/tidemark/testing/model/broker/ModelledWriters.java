@@ -73,7 +73,8 @@ final class ModelledWriters {
 
     /** Returns the responses since the last call. Each goes to another producer, so nobody sees their order. */
     List<WriteAnswer> takeAnswers() {
-        List<WriteAnswer> taken = answers.stream().sorted(Comparator.comparingInt(WriteAnswer::value)).toList();
+        List<WriteAnswer> taken = answers.stream().sorted(Comparator.comparingInt(WriteAnswer::value))
+                .toList();
         answers.clear();
         return taken;
     }

@@ -302,7 +302,7 @@ class TrailSearchTest {
         ask().writeJson(new PrintWriter(json));
 
         assertThat(csv.toString()).hasLineCount(2).contains(
-                "\"1970-01-01T01:00:00Z\",\"'=cmd|\"\"x\"\"\\u000a\\u202e\"",
+                "\"1970-01-01T01:00:00.000Z\",\"'=cmd|\"\"x\"\"\\u000a\\u202e\"",
                 "\"a: 1 -> 3; removed b=2; added c=4\"");
         assertThat(json.toString()).hasLineCount(1).contains("\"user\":\"=cmd|\\\"x\\\"\\n\\u202e\"");
     }

@@ -179,10 +179,19 @@ public final class JournalCrashWorld implements LongConsumer {
                 case 7, 8, 9 -> onIo(node.store::checkpoint);
                 case 10, 11, 12 -> log.log.advanceHighWatermark(log.log.logEndOffset());
                 case 13, 14, 15 -> readAny(model, log.log);
+                case 16 -> rollAndCrash(model, log);
                 default -> model.batches.add(log.append(random.nextInt(random.oneIn(6) ? 20_000 : 1_500)));
             }
             if (!model.isBusy)
                 stored(number);
+        }
+
+        /** The segment that is closed has records of the same commit, and only a crash soon after can show their loss. */
+        private void rollAndCrash(Expected model, JournaledNode.OpenLog log) {
+            for (int i = 0; i < 4; i++)
+                model.batches.add(log.append(random.nextInt(20_000)));
+            disk.faults().crashInNext(1 + random.nextInt(40),
+                    random.oneIn(2) ? CrashKind.PROCESS : CrashKind.POWER);
         }
 
         private void readAny(Expected model, PartitionLog log) {

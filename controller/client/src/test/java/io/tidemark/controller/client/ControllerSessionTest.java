@@ -46,7 +46,7 @@ class ControllerSessionTest {
         assertThat(registration.previousBrokerEpoch()).isEqualTo(BrokerDescription.UNCLEAN_SHUTDOWN);
         assertThat(registration.listeners().find("PLAINTEXT").host()).isEqualTo("broker");
         assertThat(registration.features().find(KnownFeatures.METADATA_VERSION).maxSupportedVersion())
-                .isEqualTo((short) 4);
+                .isEqualTo((short) 5);
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
@@ -226,25 +227,35 @@ public final class ClusterWorld {
 
     /** Runs with one fault: all machines lose power, and the others must serve writers before the last one returns. */
     void runWithBlackout() {
-        runWithBlackout(faultInjector::failPowerOfAllAndStartAllButOne);
+        runWithBlackout(() -> {
+            faultInjector.failPowerOfAllAndStartAllButOne();
+            return List.of();
+        });
     }
 
-    /** As {@link #runWithBlackout()}, but one machine returns with an older snapshot of its volume. */
+    /**
+     * As {@link #runWithBlackout()}, but one machine returns with an older snapshot of its volume. Where writers do not
+     * need that one, they do not wait for it either, and a slow disk may take longer to catch up with them.
+     */
     void runWithRestoredSnapshot() {
-        runWithBlackout(faultInjector::failPowerOfAllAndRestoreOne);
+        runWithBlackout(() -> {
+            ClusterBroker restored = faultInjector.failPowerOfAllAndRestoreOne();
+            return brokers.stream().allMatch(ClusterBroker::isUp) ? List.of(restored) : List.of();
+        });
     }
 
-    private void runWithBlackout(Runnable blackout) {
+    /** @param blackout returns the brokers that need not be in sync before the end of the run */
+    private void runWithBlackout(Supplier<List<ClusterBroker>> blackout) {
         run(() -> {
             converge("all are in sync", invariants::areAllInSync);
             runFor(random.nextInt(500));
-            blackout.run();
+            List<ClusterBroker> catchingUp = blackout.get();
             runFor(RETURN_MS);
             long before = acknowledged();
             runFor(RETURN_MS);
-            long returned = brokers.stream().filter(ClusterBroker::isUp).count();
-            if (acknowledged() == before || partitions.stream()
-                    .anyMatch(each -> each.in(controller.image()).isr().size() != returned))
+            if (acknowledged() == before || brokers.stream().filter(each -> !catchingUp.contains(each))
+                    .anyMatch(broker -> partitions.stream()
+                            .anyMatch(each -> each.in(controller.image()).isr().contains(broker.id) != broker.isUp())))
                 throw new AssertionError("The brokers that have returned do not serve: " + state());
         });
     }

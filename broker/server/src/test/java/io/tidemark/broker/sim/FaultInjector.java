@@ -346,8 +346,10 @@ final class FaultInjector {
     /**
      * Fails the power of all machines, and restores one volume from a snapshot that is up to a few seconds old. They
      * return in any order, and half of the time one of the intact ones stays down.
+     *
+     * @return the broker whose volume was restored
      */
-    void failPowerOfAllAndRestoreOne() {
+    ClusterBroker failPowerOfAllAndRestoreOne() {
         ClusterBroker restored = any();
         Runnable restore = restored.takeSnapshot();
         world.runFor(random.nextInt(MAX_SNAPSHOT_AGE_MS));
@@ -360,6 +362,7 @@ final class FaultInjector {
             world.runFor(random.nextInt(MAX_BOOT_MS));
             start(down.remove(/* index */ random.nextInt(down.size())));
         }
+        return restored;
     }
 
     // ---- the end

@@ -104,10 +104,11 @@ class TlsListenerTest {
         }
     }
 
-    private static void requireRefused(TestNetwork network, X509Bundle own) {
+    private static void requireRefused(TestNetwork network, X509Bundle own) throws Exception {
+        TlsClient prepared = new TlsClient(AUTHORITY, own);
         long before = System.currentTimeMillis();
         assertThatThrownBy(() -> {
-            try (RawClient client = new TlsClient(AUTHORITY, own).connect(network.port())) {
+            try (RawClient client = prepared.connect(network.port())) {
                 client.send(apiVersions(0));
                 client.receive();
             }

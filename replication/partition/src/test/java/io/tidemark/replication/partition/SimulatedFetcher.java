@@ -17,6 +17,8 @@ final class SimulatedFetcher implements FetchSchedule {
 
     private final SimulatedBroker.Incarnation follower;
     private @Nullable FetchPosition pending;
+    /** Numbers the requests. Only the response to the last one causes another, or repeated messages would multiply. */
+    private int sent;
     private long sentMs;
 
     SimulatedFetcher(SimulatedBroker.Incarnation follower) {
@@ -37,29 +39,29 @@ final class SimulatedFetcher implements FetchSchedule {
             return;
         pending = next;
         sentMs = nowMs;
-        send(next);
+        send(next, ++sent);
     }
 
     private ReplicationSimulation simulation() {
         return follower.broker().simulation;
     }
 
-    private void send(FetchPosition position) {
+    private void send(FetchPosition position, int number) {
         SimulatedBroker leader = simulation().broker(position.leader());
         FetchReader reader = new FetchReader.Follower(follower.broker().id, follower.ownBrokerEpoch(),
                 position.logStartOffset(), FetchReader.Follower.ALL_VERIFIED);
         int maxBytes = 300 + simulation().random.nextInt(3000);
         PartitionFetch fetch = new PartitionFetch(reader, position.fetchOffset(), position.leaderEpoch(),
                 position.lastFetchedEpoch(), maxBytes);
-        simulation().send(follower.broker().id, leader.id, () -> serve(leader, fetch, position));
+        simulation().send(follower.broker().id, leader.id, () -> serve(leader, fetch, position, number));
     }
 
-    private void serve(SimulatedBroker broker, PartitionFetch fetch, FetchPosition position) {
+    private void serve(SimulatedBroker broker, PartitionFetch fetch, FetchPosition position, int number) {
         SimulatedBroker.Incarnation leader = broker.incarnation();
         if (leader == null)
             return;
         leader.sessions.fetch(follower.broker().id, position, fetch, WAIT_MS,
-                answer -> respond(broker, responseTo(position, answer)));
+                answer -> respond(broker, responseTo(position, number, answer)));
     }
 
     /** A response to an earlier incarnation of the follower is dropped. */
@@ -70,24 +72,23 @@ final class SimulatedFetcher implements FetchSchedule {
         });
     }
 
-    private Runnable responseTo(FetchPosition position, @Nullable FetchedPartition answer) {
+    private Runnable responseTo(FetchPosition position, int number, @Nullable FetchedPartition answer) {
         if (answer == null)
-            return () -> clearPending(position);
+            return () -> clearPending(number);
         LogRegion region = answer.records();
         ByteBuffer records = region == null ? NOTHING : History.bytes(region);
-        return () -> answered(position, new LeaderResponse(answer.error(), answer.highWatermark(),
+        return () -> answered(position, number, new LeaderResponse(answer.error(), answer.highWatermark(),
                 answer.logStartOffset(), answer.diverging(), records.duplicate()));
     }
 
-    private void clearPending(FetchPosition position) {
-        if (position.equals(pending))
+    private void clearPending(int number) {
+        if (number == sent)
             pending = null;
     }
 
-    private void answered(FetchPosition position, LeaderResponse response) {
+    private void answered(FetchPosition position, int number, LeaderResponse response) {
         boolean isUrgent = follower.partition.fetching().fetched(position, response);
-        if (position.equals(pending))
-            pending = null;
+        clearPending(number);
         if (isUrgent && response.error() == org.apache.kafka.common.protocol.Errors.NONE)
             poll();
     }

@@ -255,7 +255,8 @@ public final class ClusterWorld {
             runFor(RETURN_MS);
             if (acknowledged() == before || brokers.stream().filter(each -> !catchingUp.contains(each))
                     .anyMatch(broker -> partitions.stream()
-                            .anyMatch(each -> each.in(controller.image()).isr().contains(broker.id) != broker.isUp())))
+                            .anyMatch(each -> each.in(controller.image()).isr().contains(broker.id) != broker
+                                    .isUp())))
                 throw new AssertionError("The brokers that have returned do not serve: " + state());
         });
     }

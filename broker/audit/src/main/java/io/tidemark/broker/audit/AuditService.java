@@ -15,6 +15,7 @@ import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.ClusterDelta;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
+import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.metrics.MetricPage;
 import io.tidemark.common.metrics.MetricSource;
 import io.tidemark.common.task.LogLimiter;
@@ -66,9 +67,17 @@ public final class AuditService implements BrokerService {
     @Override
     public void onDelta(ClusterDelta delta) {
         recorder.ifPresent(each -> each.onDelta(delta));
+        // A new topic must show too that this broker records.
+        if (writers != null && isTopicDeleted(delta))
+            recorder.ifPresent(each -> each.record(ofThisBroker("StartAudit")));
         if (writers == null && isServing(delta.after())
                 && (recorder.isPresent() || delta.after().topics().topic(AuditTopic.NAME) != null))
             writers = start();
+    }
+
+    private static boolean isTopicDeleted(ClusterDelta delta) {
+        TopicImage before = delta.before().topics().topic(AuditTopic.NAME);
+        return before != null && delta.after().topics().topic(before.id()) == null;
     }
 
     /** Until then, the image may be one of the past. */

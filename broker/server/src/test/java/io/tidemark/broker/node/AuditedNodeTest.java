@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.api.cluster.LogLevels;
+import io.tidemark.common.admin.PollingPause;
 import io.tidemark.common.audit.AuditActor;
 import io.tidemark.common.audit.AuditEntry;
 import io.tidemark.common.audit.AuditEntry.Kind;
@@ -31,6 +32,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -39,6 +41,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.PolicyViolationException;
@@ -46,13 +49,17 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the audit trail of a node in this process, with Kafka's clients. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(120)
 class AuditedNodeTest {
     private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required"
@@ -213,5 +220,27 @@ class AuditedNodeTest {
                                 List.of(new AlterConfigOp(new ConfigEntry(key, value),
                                         AlterConfigOp.OpType.SET))))
                         .all().get()).as(key).isInstanceOf(ExecutionException.class));
+    }
+
+    /** Comes last, since it deletes the trail that the others share. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aTrailThatBeginsAnewShowsThatTheBrokerRecords() throws Exception {
+        Uuid old = admin.describeTopics(List.of(AuditTopic.NAME)).allTopicNames().get().values().iterator()
+                .next()
+                .topicId();
+        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, AuditTopic.NAME),
+                List.of(new AlterConfigOp(new ConfigEntry("deletion.protection.enable", "false"),
+                        AlterConfigOp.OpType.SET))))
+                .all().get();
+        admin.deleteTopics(List.of(AuditTopic.NAME)).all().get();
+        while (admin.listTopics(new ListTopicsOptions().listInternal(true)).listings().get().stream()
+                .noneMatch(each -> each.name().equals(AuditTopic.NAME) && !each.topicId().equals(old)))
+            PollingPause.ofMillis(50);
+        auditor.close(CloseOptions.timeout(Duration.ZERO));
+        auditor = consumer(List.of(new TopicPartition(AuditTopic.NAME, AuditTopic.CHANGES_PARTITION)));
+        trail.clear();
+
+        assertThat(await(each -> each.action().equals("StartAudit"), 1)).hasSize(1);
     }
 }

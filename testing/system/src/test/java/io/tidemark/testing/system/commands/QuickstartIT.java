@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class QuickstartIT {
     private static final Path LAUNCHER = Path.of(System.getProperty("tidemark.home", ""), "bin", "tidemark");
-    private static final int PATIENCE_S = 120;
+    /** Only ends a run that hangs. A secure one needs 100 s of CPU time, and shares the machine with other tests. */
+    private static final int PATIENCE_S = 300;
     private static final Pattern SHELL_COMMAND = Pattern.compile("^ +((?:kill|rm -r) .*)$",
             Pattern.MULTILINE);
 

@@ -1,18 +1,17 @@
 package io.tidemark.common.admin.records;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a search for keys.
  *
- * @param byKey has each key that was sought
+ * @param byKey has the keys that were found
  * @param doubt why the keys may be in further partitions; null if the search has covered the whole topic
  */
 record KeyLocations(Map<ByteBuffer, KeyPartitions> byKey, @Nullable Doubt doubt) {
@@ -29,14 +28,10 @@ record KeyLocations(Map<ByteBuffer, KeyPartitions> byKey, @Nullable Doubt doubt)
         /**
          * Searches, and reports a failure as a doubt.
          *
+         * @param keys may have a key more than once
          * @param ignorable how many of the topic's records are known not to matter; if it has no others, nothing is read
          */
-        KeyLocations find(Set<ByteBuffer> keys, long ignorable);
-    }
-
-    /** Returns a result in which none of the keys was found yet. */
-    static Map<ByteBuffer, KeyPartitions> nowhere(Set<ByteBuffer> keys) {
-        return keys.stream().collect(Collectors.toMap(key -> key, _ -> new KeyPartitions()));
+        KeyLocations find(List<byte[]> keys, long ignorable);
     }
 
     /** The partitions that have records of one key, as a search has found them and later writes have changed them. */
@@ -66,7 +61,12 @@ record KeyLocations(Map<ByteBuffer, KeyPartitions> byKey, @Nullable Doubt doubt)
 
         /** The partitions in which the key has a value, in ascending order. */
         List<Integer> withValue() {
-            return hasValue.entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey).toList();
+            List<Integer> partitions = new ArrayList<>(hasValue.size());
+            for (Map.Entry<Integer, Boolean> each : hasValue.entrySet()) {
+                if (each.getValue())
+                    partitions.add(each.getKey());
+            }
+            return partitions;
         }
 
         /** The partition of the key's newest record, even if that is a tombstone. */

@@ -3,13 +3,14 @@ package io.tidemark.common.admin.records;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.ResourceSettings;
 import io.tidemark.common.admin.cluster.TopicPartitions;
+import io.tidemark.common.admin.records.KeyLocations.Doubt;
 import io.tidemark.common.admin.records.KeyLocations.KeyPartitions;
 import io.tidemark.common.admin.records.PlacementReport.Outcome;
 import io.tidemark.common.port.Clock;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -72,8 +73,8 @@ public final class KeyPlacement {
         return new KeyPlacement(topic.partitions().size(), leaderless, compaction, (keys, ignorable) -> {
             allowance.begin();
             if (!allowance.charge())
-                return new KeyLocations(KeyLocations.nowhere(keys), KeySearch.OUT_OF_TIME);
-            KeyLocations locations = new KeySearch(cluster, topic, keys, allowance::charge).run(ignorable);
+                return new KeyLocations(Map.of(), KeySearch.OUT_OF_TIME);
+            KeyLocations locations = new KeySearch(cluster, topic, allowance::charge).run(keys, ignorable);
             allowance.charge();
             return locations;
         });
@@ -96,43 +97,65 @@ public final class KeyPlacement {
     public List<List<ProducerRecord<byte[], byte[]>>> place(List<ProducerRecord<byte[], byte[]>> records) {
         if (records.size() > MAX_RECORDS)
             throw new IllegalArgumentException("more than " + MAX_RECORDS + " records");
-        Set<ByteBuffer> keys = records.stream().filter(this::needsSearch)
-                .map(each -> ByteBuffer.wrap(each.key())).collect(Collectors.toSet());
+        List<byte[]> keys = records.stream().filter(this::needsSearch).map(ProducerRecord::key).toList();
         // Loading a new topic would otherwise read it again and again, only to find each key at its hash.
         long ignorable = records.stream().anyMatch(each -> each.value() == null) ? 0 : placedByHash;
         KeyLocations locations = keys.isEmpty() ? new KeyLocations(Map.of(), null)
                 : source.find(keys, ignorable);
-        List<List<ProducerRecord<byte[], byte[]>>> placed = new ArrayList<>();
-        records.forEach(each -> placed.add(place(each, locations)));
-        return placed;
+        Map<ByteBuffer, KeyPartitions> tracked = new HashMap<>(locations.byKey());
+        records.stream().filter(this::needsTracking)
+                .forEach(each -> tracked.putIfAbsent(ByteBuffer.wrap(each.key()), new KeyPartitions()));
+        return records.stream().map(each -> place(each, tracked, locations.doubt())).toList();
+    }
+
+    /** Whether a record depends on others of its key in the same call, or they on it, even if the key is new. */
+    private boolean needsTracking(ProducerRecord<byte[], byte[]> record) {
+        return record.value() == null ? needsSearch(record)
+                : record.key() != null && record.partition() != null && compaction == Compaction.ON;
     }
 
     private List<ProducerRecord<byte[], byte[]>> place(ProducerRecord<byte[], byte[]> record,
-            KeyLocations locations) {
-        KeyPartitions key = record.key() == null ? null
-                : locations.byKey().get(ByteBuffer.wrap(record.key()));
-        if (key == null)
-            return List.of(record);
+            Map<ByteBuffer, KeyPartitions> tracked, @Nullable Doubt doubt) {
+        KeyPartitions key = record.key() == null ? null : tracked.get(ByteBuffer.wrap(record.key()));
         boolean isSought = needsSearch(record);
+        if (key == null)
+            return List.of(isSought ? placeNewKey(record, doubt) : record);
         List<Integer> targets = record.partition() != null ? List.of(record.partition())
-                : isSought ? targets(record, key, locations.doubt() != null) : List.of(byHash(record));
+                : isSought ? targets(record, key, doubt != null) : List.of(byHash(record));
         if (isSought)
-            note(record, key.withValue(), targets, locations.doubt());
+            note(record, key.withValue(), targets, doubt);
         placedByHash += targets.contains(byHash(record)) ? 1 : 0;
-        targets.forEach(each -> key.onWritten(each, record.value() == null));
-        return targets.stream().map(each -> new ProducerRecord<>(record.topic(), each, record.timestamp(),
-                record.key(), record.value(), record.headers())).toList();
+        List<ProducerRecord<byte[], byte[]>> copies = new ArrayList<>(targets.size());
+        for (int each : targets) {
+            key.onWritten(each, record.value() == null);
+            copies.add(withPartition(record, each));
+        }
+        return copies;
+    }
+
+    private ProducerRecord<byte[], byte[]> placeNewKey(ProducerRecord<byte[], byte[]> update,
+            @Nullable Doubt doubt) {
+        if (doubt != null)
+            report.add(update, doubt);
+        placedByHash++;
+        return withPartition(update, byHash(update));
+    }
+
+    private static ProducerRecord<byte[], byte[]> withPartition(ProducerRecord<byte[], byte[]> record,
+            int partition) {
+        return new ProducerRecord<>(record.topic(), partition, record.timestamp(), record.key(),
+                record.value(), record.headers());
     }
 
     private List<Integer> targets(ProducerRecord<byte[], byte[]> record, KeyPartitions key,
             boolean isInDoubt) {
-        Set<Integer> targets = new LinkedHashSet<>(key.withValue());
+        List<Integer> targets = new ArrayList<>(key.withValue());
         // Of the partitions that the search has not covered, that of the hash is the most likely to have the key.
         // It comes last, since its leader may just have failed, and a writer may stop at the first failure.
-        if (isInDoubt && record.value() == null
+        if (isInDoubt && record.value() == null && !targets.contains(byHash(record))
                 && (targets.isEmpty() || !leaderless.contains(byHash(record))))
             targets.add(byHash(record));
-        return targets.isEmpty() ? List.of(key.newest().orElse(byHash(record))) : List.copyOf(targets);
+        return targets.isEmpty() ? List.of(key.newest().orElse(byHash(record))) : targets;
     }
 
     /** The partition that Kafka's Java producer chooses. */
@@ -141,8 +164,9 @@ public final class KeyPlacement {
     }
 
     private void note(ProducerRecord<byte[], byte[]> record, List<Integer> withValue, List<Integer> targets,
-            KeyLocations.@Nullable Doubt doubt) {
-        List<Integer> missed = withValue.stream().filter(each -> !targets.contains(each)).toList();
+            @Nullable Doubt doubt) {
+        List<Integer> missed = new ArrayList<>(withValue);
+        missed.removeAll(targets);
         boolean isTombstone = record.value() == null;
         if (!missed.isEmpty())
             report.add(Outcome.MISSED, record.key(), missed);

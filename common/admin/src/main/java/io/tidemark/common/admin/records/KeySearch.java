@@ -14,6 +14,7 @@ import io.tidemark.common.status.ScanRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,23 +40,23 @@ final class KeySearch {
 
     private final ClusterClient cluster;
     private final TopicDescription topic;
-    private final Map<ByteBuffer, KeyPartitions> found;
     private final BooleanSupplier hasTime;
+    private final Set<ByteBuffer> sought = new HashSet<>();
+    private final Map<ByteBuffer, KeyPartitions> found = new HashMap<>();
     private final Map<Integer, Integer> keysFoundByPartition = new HashMap<>();
     private @Nullable Doubt doubt;
 
     /** {@code hasTime} is called before each step. */
-    KeySearch(ClusterClient cluster, TopicDescription topic, Set<ByteBuffer> keys, BooleanSupplier hasTime) {
+    KeySearch(ClusterClient cluster, TopicDescription topic, BooleanSupplier hasTime) {
         this.cluster = cluster;
         this.topic = topic;
         this.hasTime = hasTime;
-        found = KeyLocations.nowhere(keys);
     }
 
     /** Searches, as {@link KeyLocations.Source#find} does. */
-    KeyLocations run(long ignorable) {
+    KeyLocations run(List<byte[]> keys, long ignorable) {
         try {
-            scanAll(ignorable);
+            scanAll(keys, ignorable);
         } catch (CommandException e) {
             doubt = switch (e.getCause()) {
                 case UnsupportedVersionException _ ->
@@ -68,7 +69,7 @@ final class KeySearch {
         return new KeyLocations(found, doubt);
     }
 
-    private void scanAll(long ignorable) throws CommandException {
+    private void scanAll(List<byte[]> keys, long ignorable) throws CommandException {
         LogOffsets offsets = new LogOffsets(cluster);
         AvailableOffsets starts = offsets.available(TopicPartitions.of(topic), OffsetSpec.earliest());
         String unavailable = starts.problem();
@@ -80,6 +81,7 @@ final class KeySearch {
         Map<TopicPartition, Long> ends = offsets.latest(partitions);
         if (ends.values().stream().mapToLong(Long::longValue).sum() == ignorable)
             return;
+        keys.forEach(each -> sought.add(ByteBuffer.wrap(each)));
         scan(backwards(ends, stable), false);
         scan(backwards(stable, starts.offsets()), true);
     }
@@ -109,18 +111,21 @@ final class KeySearch {
     }
 
     private ScanRequest request(boolean isStable) {
-        int longestKey = found.keySet().stream().mapToInt(ByteBuffer::remaining).max().orElse(0);
+        int longestKey = sought.stream().mapToInt(ByteBuffer::remaining).max().orElse(0);
         return ScanRequest.newBuilder().setTopic(topic.name()).setReadCommitted(isStable)
                 .setFilter(ScanFilter.newBuilder()
-                        .setKeyBloomFilter(KeyBloomFilter.of(found.keySet()).toBytes()))
+                        .setKeyBloomFilter(KeyBloomFilter.of(sought).toBytes()))
                 // With one more byte, a longer key that was cut differs from all that are sought.
                 .setPreviewBytes(longestKey + 1).build();
     }
 
     /** Notes a match; returns whether all keys are now found in its partition. */
     private boolean completesPartition(ConsumerRecord<byte[], byte[]> match) {
-        KeyPartitions key = match.key() == null ? null : found.get(ByteBuffer.wrap(match.key()));
-        return key != null && key.onFound(match.partition(), match.timestamp(), match.value() == null)
-                && keysFoundByPartition.merge(match.partition(), 1, Integer::sum) == found.size();
+        ByteBuffer key = match.key() == null ? null : ByteBuffer.wrap(match.key());
+        if (key == null || !sought.contains(key))
+            return false;
+        return found.computeIfAbsent(key, _ -> new KeyPartitions())
+                .onFound(match.partition(), match.timestamp(), match.value() == null)
+                && keysFoundByPartition.merge(match.partition(), 1, Integer::sum) == sought.size();
     }
 }

@@ -8,6 +8,7 @@ import io.tidemark.common.admin.records.KeyPlacement.Compaction;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +33,9 @@ class KeyPlacementTest {
     private KeyPlacement placement(int partitions, Compaction compaction) {
         return new KeyPlacement(partitions, leaderless, compaction, (keys, count) -> {
             ignorable.add(count);
-            Map<ByteBuffer, KeyPartitions> found = KeyLocations.nowhere(keys);
-            found.replace(ByteBuffer.wrap(KEY), stored);
-            return new KeyLocations(found, doubt);
+            boolean isFound = stored.newest().isPresent()
+                    && keys.stream().anyMatch(each -> Arrays.equals(each, KEY));
+            return new KeyLocations(isFound ? Map.of(ByteBuffer.wrap(KEY), stored) : Map.of(), doubt);
         });
     }
 
@@ -69,6 +70,21 @@ class KeyPlacementTest {
     void aTombstoneFollowsEarlierRecordsOfTheSameCall() {
         assertThat(place(List.of(update(null), update(100), tombstone(null))))
                 .containsExactly(List.of(BY_HASH), List.of(100), List.of(BY_HASH, 100));
+    }
+
+    @Test
+    void anUpdateOfANewKeyFollowsAnEarlierRecordThatNamesItsPartition() {
+        assertThat(place(List.of(update(BY_HASH + 1), update(null))))
+                .containsExactly(List.of(BY_HASH + 1), List.of(BY_HASH + 1));
+    }
+
+    @Test
+    void anUpdateWhoseKeyAnIncompleteSearchHasNotFoundGoesByItsHashWithAWarning() {
+        doubt = KeySearch.OUT_OF_TIME;
+
+        assertThat(place(List.of(update(null)))).containsExactly(List.of(BY_HASH));
+        assertThat(placement.report().warnings()).singleElement().asString()
+                .startsWith("An older value may remain");
     }
 
     @Test

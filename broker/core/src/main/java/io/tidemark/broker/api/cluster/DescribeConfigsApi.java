@@ -127,7 +127,7 @@ public final class DescribeConfigsApi
         int replicas = topic.partitions().get(0).replicas().size();
         List<String> named = Objects.requireNonNullElse(resource.configurationKeys(), List.of());
         return add(result, resource, request, DynamicConfigKeys.TOPIC.all().stream()
-                .filter(key -> config.lists(key) || named.contains(key.name()))
+                .filter(key -> named.isEmpty() ? config.lists(key) : named.contains(key.name()))
                 .map(key -> DescribedConfig.ofTopic(key, config, replicas)));
     }
 

@@ -412,8 +412,11 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Sends a request to a given broker, once. */
     public AbstractResponse send(Node node, AbstractRequest request) throws CommandException {
-        return new NodeStatusExchange(transport, new AdminClientConfig(settings),
-                Duration.ofMillis(RESPONSE_TIMEOUT_MS)).send(node, request);
+        return send(node, request, Duration.ofMillis(RESPONSE_TIMEOUT_MS));
+    }
+
+    AbstractResponse send(Node node, AbstractRequest request, Duration timeout) throws CommandException {
+        return new NodeStatusExchange(transport, new AdminClientConfig(settings), timeout).send(node, request);
     }
 
     /**

@@ -39,12 +39,16 @@ public final class UnlistedTopicConfigs {
     }
 
     static DescribeConfigsRequest request(String topic) {
-        return new DescribeConfigsRequest.Builder(
-                new DescribeConfigsRequestData().setIncludeDocumentation(true)
-                        .setResources(List.of(
-                                new DescribeConfigsResource().setResourceType(ConfigResource.Type.TOPIC.id())
-                                        .setResourceName(topic).setConfigurationKeys(KEYS))))
-                .build(VERSION);
+        return request(List.of(topic), KEYS, true);
+    }
+
+    static DescribeConfigsRequest request(List<String> topics, List<String> keys, boolean withDocumentation) {
+        List<DescribeConfigsResource> resources = topics.stream()
+                .map(each -> new DescribeConfigsResource().setResourceType(ConfigResource.Type.TOPIC.id())
+                        .setResourceName(each).setConfigurationKeys(keys))
+                .toList();
+        return new DescribeConfigsRequest.Builder(new DescribeConfigsRequestData()
+                .setIncludeDocumentation(withDocumentation).setResources(resources)).build(VERSION);
     }
 
     /** The entries have no synonyms, since only the admin client can create those. */

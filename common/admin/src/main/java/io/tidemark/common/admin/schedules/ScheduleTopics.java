@@ -3,6 +3,7 @@ package io.tidemark.common.admin.schedules;
 import io.tidemark.common.admin.CommandException;
 import io.tidemark.common.admin.cluster.ClusterClient;
 import io.tidemark.common.admin.cluster.ResourceSettings;
+import io.tidemark.common.admin.cluster.TopicFlagFilter;
 import io.tidemark.common.admin.text.ConsoleText;
 import java.util.Collection;
 import java.util.List;
@@ -28,7 +29,10 @@ public final class ScheduleTopics {
     /** Returns those of the topics that are known to have schedules, and for each whether it is paused. */
     public static SortedMap<String, Boolean> among(ClusterClient cluster, Collection<String> topics)
             throws CommandException {
-        List<ConfigResource> all = topics.stream()
+        // The filter takes a connection of its own, which a few topics would not repay.
+        Collection<String> candidates = topics.size() <= TOPICS_PER_REQUEST ? topics
+                : TopicFlagFilter.candidates(cluster, topics, ENABLE);
+        List<ConfigResource> all = candidates.stream()
                 .map(each -> new ConfigResource(ConfigResource.Type.TOPIC, each)).toList();
         SortedMap<String, Boolean> found = new TreeMap<>();
         for (int from = 0; from < all.size(); from += TOPICS_PER_REQUEST) {

@@ -23,6 +23,12 @@ public final class RecordSender {
         }
     }
 
+    /**
+     * The producer's {@code buffer.memory} counts only the bytes that it sends. It also keeps about 200 bytes of
+     * objects for each record, so millions of short ones would fill the heap first.
+     */
+    static final int MAX_UNACKNOWLEDGED = 200_000;
+
     private final Producer<byte[], byte[]> producer;
     private final int partitions;
     private final AtomicLong sent = new AtomicLong();
@@ -60,16 +66,18 @@ public final class RecordSender {
                     "is for partition " + partition + ", and the last one is " + (partitions - 1));
     }
 
-    /** Sends a record; blocks while the producer's buffer is full. */
+    /** Sends a record; blocks while the producer's buffer is full, or too many records are unacknowledged. */
     public void send(long line, ProducerRecord<byte[], byte[]> record) throws MalformedLine {
         check(record);
         sendChecked(line, record);
     }
 
     void sendChecked(long line, ProducerRecord<byte[], byte[]> record) {
-        sent.incrementAndGet();
+        long unacknowledged = sent.incrementAndGet() - acknowledged.get();
         try {
             var _ = producer.send(record, (_, problem) -> count(line, problem));
+            if (unacknowledged >= MAX_UNACKNOWLEDGED)
+                finish();
         } catch (IllegalStateException closed) {
             if (!isStopped)
                 throw closed;

@@ -35,6 +35,16 @@ class RecordSenderTest {
     }
 
     @Test
+    void theRecordThatReachesTheBoundWaitsForAllAcknowledgements() throws Exception {
+        ProducerRecord<byte[], byte[]> record = record(0);
+        for (int line = 1; line < RecordSender.MAX_UNACKNOWLEDGED; line++)
+            sender.send(line, record);
+        assertThat(sender.acknowledged()).isZero();
+        sender.send(RecordSender.MAX_UNACKNOWLEDGED, record);
+        assertThat(sender.acknowledged()).isEqualTo(RecordSender.MAX_UNACKNOWLEDGED);
+    }
+
+    @Test
     void aPartitionThatDoesNotExistIsRefusedAtOnce() {
         assertThatThrownBy(() -> sender.send(1, record(3))).isInstanceOf(MalformedLine.class)
                 .hasMessage("is for partition 3, and the last one is 2");

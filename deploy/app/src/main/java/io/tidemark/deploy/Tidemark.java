@@ -1,6 +1,7 @@
 package io.tidemark.deploy;
 
 import io.tidemark.cli.ConsoleCommand;
+import io.tidemark.cli.StandardOutput;
 import io.tidemark.common.peer.HostNames;
 import io.tidemark.deploy.container.ConflictingSettings;
 import io.tidemark.deploy.node.NodeCommand;
@@ -32,7 +33,7 @@ public final class Tidemark extends ConsoleCommand {
 
     public static void main(String[] args) {
         HostNames.shortenCaches();
-        PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
+        PrintWriter out = new StandardOutput(System.out);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         if (ProcessText.isGarbled(args)) {
             err.println("tidemark: An argument has characters that the locale lacks; set LC_ALL=C.UTF-8.");

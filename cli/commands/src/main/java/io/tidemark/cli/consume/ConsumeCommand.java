@@ -3,6 +3,7 @@ package io.tidemark.cli.consume;
 import io.tidemark.cli.Converters;
 import io.tidemark.cli.GracefulShutdown;
 import io.tidemark.cli.OptionHints;
+import io.tidemark.cli.StandardOutput;
 import io.tidemark.cli.Synonym;
 import io.tidemark.cli.Terminal;
 import io.tidemark.cli.cluster.ConnectingCommand;
@@ -31,6 +32,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.network.Selectable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,9 +47,12 @@ import picocli.CommandLine.Parameters;
 public final class ConsumeCommand extends ConnectingCommand implements OptionHints {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Keeps fetch responses small enough for the heap that the launcher sets for commands. */
+    /**
+     * Keeps fetch responses small enough for the heap that the launcher sets for commands. The kernel sizes the
+     * socket's buffer, since a response would pass through Kafka's 64 KiB in many round trips.
+     */
     private static final Map<String, Object> DEFAULTS = Map.of(ConsumerConfig.FETCH_MAX_BYTES_CONFIG,
-            16 << 20);
+            16 << 20, ConsumerConfig.RECEIVE_BUFFER_CONFIG, Selectable.USE_DEFAULT_BUFFER_SIZE);
 
     @Mixin
     TopicSynonym topicSynonym;
@@ -157,7 +162,9 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
             DecodingPrinters printers = decoding.printers(registry, topic, err());
             return json ? printers.json(out()) : printers.text(out(), keys, headers);
         }
-        RecordPrinter plain = json ? RecordPrinter.json(out()) : RecordPrinter.text(out(), keys, headers);
+        RecordPrinter plain = json ? RecordPrinter.json(out())
+                : out() instanceof StandardOutput stdout ? RecordPrinter.utf8(stdout::printUtf8, keys, headers)
+                        : RecordPrinter.text(out(), keys, headers);
         return Terminal.isOut() ? new DecodingHint(plain, err()) : plain;
     }
 

@@ -147,14 +147,20 @@ public final class ConsumeLoop {
     private void print(TopicPartition partition, ConsumerRecords<byte[], byte[]> records,
             Map<TopicPartition, OffsetAndMetadata> next) throws CommandException {
         long end = limits.end(partition);
-        for (ConsumerRecord<byte[], byte[]> record : records.records(partition)) {
-            if (record.offset() >= end)
-                consumer.pause(Set.of(partition));
-            if (record.offset() >= end || printed == limits.records())
-                return;
-            printer.print(record);
-            printed++;
-            next.put(partition, new OffsetAndMetadata(record.offset() + 1, record.leaderEpoch(), ""));
+        ConsumerRecord<byte[], byte[]> last = null;
+        try {
+            for (ConsumerRecord<byte[], byte[]> record : records.records(partition)) {
+                if (record.offset() >= end)
+                    consumer.pause(Set.of(partition));
+                if (record.offset() >= end || printed == limits.records())
+                    return;
+                printer.print(record);
+                printed++;
+                last = record;
+            }
+        } finally {
+            if (last != null)
+                next.put(partition, new OffsetAndMetadata(last.offset() + 1, last.leaderEpoch(), ""));
         }
         // May be larger than the last record's offset + 1, after a transaction marker.
         next.put(partition, records.nextOffsets().get(partition));

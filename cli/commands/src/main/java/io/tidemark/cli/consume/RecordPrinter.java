@@ -6,6 +6,7 @@ import io.tidemark.common.admin.text.ConsoleText;
 import io.tidemark.common.admin.text.JsonLines;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,15 +20,23 @@ public interface RecordPrinter {
 
     /** Prints each value on a line, optionally after the headers and the key, with tabs between them. */
     static RecordPrinter text(PrintWriter out, boolean withKeys, boolean withHeaders) {
+        return utf8(bytes -> out.print(text(bytes)), withKeys, withHeaders);
+    }
+
+    /** Passes on the same lines in pieces, which are not decoded and may have bytes that are not UTF-8. */
+    static RecordPrinter utf8(Consumer<byte[]> out, boolean withKeys, boolean withHeaders) {
+        byte[] missing = text(null).getBytes(StandardCharsets.UTF_8);
+        byte[] tab = {'\t'};
+        byte[] newline = {'\n'};
         return record -> {
             if (withHeaders)
-                out.print(headers(record));
+                out.accept(headers(record).getBytes(StandardCharsets.UTF_8));
             if (withKeys) {
-                out.print(text(record.key()));
-                out.print('\t');
+                out.accept(Objects.requireNonNullElse(record.key(), missing));
+                out.accept(tab);
             }
-            out.print(text(record.value()));
-            out.print('\n');
+            out.accept(Objects.requireNonNullElse(record.value(), missing));
+            out.accept(newline);
         };
     }
 

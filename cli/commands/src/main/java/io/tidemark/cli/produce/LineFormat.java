@@ -46,7 +46,7 @@ sealed interface LineFormat {
 
         private static int indexOf(byte[] line, byte[] part) {
             for (int at = 0; at + part.length <= line.length; at++) {
-                if (Arrays.equals(line, at, at + part.length, part, 0, part.length))
+                if (line[at] == part[0] && Arrays.equals(line, at, at + part.length, part, 0, part.length))
                     return at;
             }
             return -1;

@@ -8,6 +8,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.network.Selectable;
 
 /**
  * The limits of a topic for a producer.
@@ -37,10 +38,12 @@ public record TopicLimits(int partitions, int messageBytes) {
     /**
      * The producer's settings: large batches for large inputs, but none that the topic rejects. The producer would
      * split such a batch, and if it has a small record and one that is too large, build the same batch again forever.
+     * The kernel sizes the socket's buffer, since Kafka's 128 KiB would hold only half of a batch.
      */
     public Map<String, Object> producerConfig() {
         return Map.of(ProducerConfig.BATCH_SIZE_CONFIG, Math.min(BATCH_BYTES, messageBytes),
                 ProducerConfig.MAX_REQUEST_SIZE_CONFIG, messageBytes,
+                ProducerConfig.SEND_BUFFER_CONFIG, Selectable.USE_DEFAULT_BUFFER_SIZE,
                 ProducerConfig.BUFFER_MEMORY_CONFIG, Math.max(MEMORY_BYTES, messageBytes));
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.cli.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.admin.CommandException;
 import io.tidemark.sim.SimulatedClock;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -81,6 +82,18 @@ class ConsumeLoopTest {
         assertThat(printed.toString()).isEqualTo("v0\nv1\nv2\n");
         assertThat(reported).containsExactly(Map.entry(PARTITION, 3L));
         assertThat(consumer.paused()).containsExactly(PARTITION);
+    }
+
+    @Test
+    void theRecordsBeforeOneThatCannotBePrintedAreHandedOn() {
+        RecordPrinter failing = record -> {
+            if (record.offset() == 3)
+                throw new CommandException("undecodable");
+        };
+        new ConsumeLoop(consumer, failing, new PrintWriter(printed),
+                new ConsumeLimits(Long.MAX_VALUE, Duration.ofSeconds(1), Map.of()), clock)
+                .run(next -> next.forEach((partition, offset) -> reported.put(partition, offset.offset())));
+        assertThat(reported).containsExactly(Map.entry(PARTITION, 3L));
     }
 
     @Test

@@ -75,8 +75,10 @@ public final class LineReader {
 
     /** Advances to the end of the line, or of the buffer; returns whether the line ended. */
     private boolean findEnd() {
-        while (at < limit && buffer[at] != '\n') at++;
-        return at < limit;
+        int end = at;
+        while (end < limit && buffer[end] != '\n') end++;
+        at = end;
+        return end < limit;
     }
 
     /** Whether a line is empty or has only spaces and tabs. */

@@ -100,12 +100,13 @@ public final class TextEncoding {
 
     /** Whether the bytes are valid UTF-8. Allocates nothing for ASCII. */
     public static boolean isUtf8(byte[] text) {
-        int at = 0;
-        while (at < text.length && text[at] >= 0) at++;
-        if (at == text.length)
+        // A loop without a branch is vectorized.
+        int allBits = 0;
+        for (byte each : text) allBits |= each;
+        if (allBits >= 0)
             return true;
         try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(text, at, text.length - at));
+            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(text));
             return true;
         } catch (CharacterCodingException another) {
             return false;

@@ -197,10 +197,11 @@ public final class RecordJsonParser {
 
     /** {@link String#getBytes} would replace half of a surrogate pair by a question mark. */
     private static byte[] utf8(String text) throws MalformedLine {
-        if (text.codePoints().anyMatch(each -> Character.getType(each) == Character.SURROGATE))
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        if (!new String(bytes, StandardCharsets.UTF_8).equals(text))
             throw new MalformedLine("has a string with half of a surrogate pair, which UTF-8 cannot hold; "
                     + "write bytes that are not text as keyBase64 or valueBase64");
-        return text.getBytes(StandardCharsets.UTF_8);
+        return bytes;
     }
 
     /** Cuts the current value out of the line: generating it again would change escapes, numbers and white space. */

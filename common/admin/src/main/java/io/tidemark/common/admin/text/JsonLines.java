@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.io.CharacterEscapes;
 import com.fasterxml.jackson.core.io.SerializedString;
 import io.tidemark.common.text.SharedJson;
+import io.tidemark.common.text.TextEncoding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -15,7 +16,6 @@ import java.lang.annotation.Target;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -91,6 +91,8 @@ public final class JsonLines {
         }
     }
 
+    /** What a decoder puts in the place of bytes that are not UTF-8; valid text may have it too. */
+    private static final int REPLACEMENT_CHARACTER = 0xFFFD;
     private static final CharacterEscapes ESCAPES = new UnsafeCharacterEscapes();
     private static final ClassValue<List<Component>> COMPONENTS = new ClassValue<>() {
         @Override
@@ -100,14 +102,12 @@ public final class JsonLines {
     };
 
     private final JsonGenerator generator;
-    private final Writer out;
 
     public JsonLines(Writer out) {
-        this.out = out;
         try {
-            this.generator = SharedJson.STREAMS.createGenerator(out).setCharacterEscapes(ESCAPES)
-                    .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
-                    .disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM).setRootValueSeparator(null);
+            // Jackson calls its writer for each character that it escapes, such as the quotes of a value in JSON.
+            this.generator = SharedJson.STREAMS.createGenerator(new UnsynchronizedBufferedWriter(out))
+                    .setCharacterEscapes(ESCAPES).setRootValueSeparator(null);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -129,8 +129,8 @@ public final class JsonLines {
             generator.writeStartObject();
             fields.write(generator);
             generator.writeEndObject();
+            generator.writeRaw('\n');
             generator.flush();
-            out.write('\n');
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -195,14 +195,14 @@ public final class JsonLines {
         }
     }
 
-    private void writeBytes(String key, ByteBuffer bytes) throws IOException {
-        try {
-            generator.writeStringField(key,
-                    StandardCharsets.UTF_8.newDecoder().decode(bytes.duplicate()).toString());
-        } catch (CharacterCodingException notText) {
-            generator.writeStringField(key + BASE64, StandardCharsets.US_ASCII
-                    .decode(Base64.getEncoder().encode(bytes.duplicate())).toString());
-        }
+    private void writeBytes(String key, ByteBuffer buffer) throws IOException {
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(buffer.position(), bytes);
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        if (text.indexOf(REPLACEMENT_CHARACTER) < 0 || TextEncoding.isUtf8(bytes))
+            generator.writeStringField(key, text);
+        else
+            generator.writeStringField(key + BASE64, Base64.getEncoder().encodeToString(bytes));
     }
 
     /**

@@ -11,6 +11,7 @@ import io.tidemark.common.admin.text.JsonLines.OmitNull;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -76,6 +77,18 @@ class JsonLinesTest {
         record Line(ByteBuffer key, ByteBuffer value) {}
         Line line = new Line(ByteBuffer.wrap(new byte[] {'x', 'k'}, 1, 1), ByteBuffer.wrap(new byte[] {-1}));
         assertThat(json(line)).isEqualTo("{'key':'k','valueBase64':'/w=='}").isEqualTo(json(line));
+    }
+
+    @Test
+    void aReplacementCharacterInValidTextDoesNotMakeItBinary() {
+        record Line(ByteBuffer value) {}
+        assertThat(json(new Line(StandardCharsets.UTF_8.encode("a\uFFFD")))).isEqualTo("{'value':'a\uFFFD'}");
+    }
+
+    @Test
+    void shortAndLongPiecesOfALineKeepTheirOrder() {
+        String text = "a\n".repeat(2_000) + "b".repeat(10_000) + "\nc";
+        assertThat(json(new Named(text))).isEqualTo("{'name':'" + text.replace("\n", "\\n") + "'}");
     }
 
     @Test

@@ -49,6 +49,7 @@
         <exclude>class-cache.sh</exclude>
         <exclude>java-home.sh</exclude>
         <exclude>jvm-memory.sh</exclude>
+        <exclude>large-input.sh</exclude>
       </excludes>
       <fileMode>0755</fileMode>
     </fileSet>
@@ -59,6 +60,7 @@
         <include>class-cache.sh</include>
         <include>java-home.sh</include>
         <include>jvm-memory.sh</include>
+        <include>large-input.sh</include>
       </includes>
       <fileMode>0644</fileMode>
     </fileSet>

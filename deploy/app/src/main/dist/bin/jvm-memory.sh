@@ -122,9 +122,10 @@ find_node_heap() {
   ((heap <= MAX_HEAP)) || heap=$MAX_HEAP
 }
 
-# limit_heap: begins memory_flags with a heap that starts small and may grow to heap, or sets heap to the given limit.
+# limit_heap [INITIAL]: begins memory_flags with a heap that starts small, or at INITIAL, and may grow to heap. If a
+# limit is given, it sets heap to that instead, and the heap starts small.
 limit_heap() {
-  local size
+  local size initial=16
   memory_flags=()
   if given_size -Xmx -XX:MaxHeapSize=; then
     heap=$size
@@ -137,8 +138,9 @@ limit_heap() {
       heap=$((size + 1))
     fi
     memory_flags+=("-Xmx${heap}m")
+    initial=${1:-$initial}
   fi
-  is_given '(-Xms|-XX:(InitialHeapSize|MinHeapSize|InitialRAMPercentage)=)' || memory_flags+=(-Xms16m)
+  is_given '(-Xms|-XX:(InitialHeapSize|MinHeapSize|InitialRAMPercentage)=)' || memory_flags+=("-Xms${initial}m")
 }
 
 # choose_collector NAME: sets collector to the given one, or else to NAME, Serial or G1, and adds its flag.
@@ -225,11 +227,11 @@ size_node() {
   add_defaults -XX:+ExitOnOutOfMemoryError '-XX:OnOutOfMemoryError="$TIDEMARK_BIN/report-out-of-memory"'
 }
 
-# size_command HEAP: sets memory_flags for a command. The serial collector starts fastest.
+# size_command HEAP [INITIAL]: sets memory_flags for a command. The serial collector starts fastest.
 size_command() {
   local heap=$1 collector given_flags
   find_given_flags
-  limit_heap
+  limit_heap "${2-}"
   choose_collector Serial
 }
 

@@ -24,7 +24,7 @@ final class ShellPortability {
             cut       -[cdf].*
             date      -u
             dirname   --
-            du        -[hkms]+
+            du        -[Lchkms]+
             env       -[iu]
             find      -([aoHL]|i?name|path|type|newer|size|mmin|empty|m(ax|in)depth|prune|print0?|quit|delete|not)
             grep      -[ABCEFHLacefhilmnoqrsvwx0-9]+|--(line-buffered|include=.*)

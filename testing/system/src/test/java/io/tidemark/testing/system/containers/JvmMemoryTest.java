@@ -131,6 +131,14 @@ class JvmMemoryTest {
     }
 
     @Test
+    void aLargerInitialHeapOfACommandYieldsToAGivenLimit() throws Exception {
+        String command = "size_command 256 96";
+        assertThat(flags(command, Map.of())).contains("-Xmx256m", "-Xms96m");
+        assertThat(flags(command, Map.of("TIDEMARK_OPTS", "-Xmx32m"))).containsExactly("-Xms16m",
+                "-XX:+UseSerialGC");
+    }
+
+    @Test
     void mallocHasAnArenaForEachCoreThatTheNodeMayUse() throws Exception {
         String call = NODE + "; env";
         assertThat(flags(call, Map.of())).contains("MALLOC_ARENA_MAX=32");

@@ -30,8 +30,17 @@ public record ProcessCost(int threads, double rssMb, double cpuS) {
 
     /** Returns the user and system time in the {@code stat} file of a process or thread, in seconds. */
     public static double cpuS(String stat) {
+        return userAndSystemS(stat, 11);
+    }
+
+    /** Returns the user and system time of this process's children that have ended, in seconds. */
+    public static double endedChildrenCpuS() throws IOException {
+        return userAndSystemS(Files.readString(Path.of("/proc/self/stat")), 13);
+    }
+
+    private static double userAndSystemS(String stat, int userField) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_S;
+        return (Long.parseLong(fields[userField]) + Long.parseLong(fields[userField + 1])) / TICKS_PER_S;
     }
 
     /** Adds up the resources of all nodes, which must be running. */

@@ -21,7 +21,9 @@ import io.tidemark.common.access.AccessRight;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.image.PartitionImage;
+import io.tidemark.common.task.Countdown;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -89,12 +91,19 @@ public record ShareAcknowledgeApi(Supplier<ClusterImage> images, ShareSessions s
     private void handle(ApiRequest<ShareAcknowledgeRequestData> request, ShareSession session,
             Responder<ShareAcknowledgeResponseData> responder) {
         ShareAcknowledgeRequestData body = request.body();
+        Map<AcknowledgementBatches, Errors> results = new HashMap<>();
+        // A client that has closed its session expects the next fetch to find the records that it has left.
+        Countdown pending = new Countdown(2, () -> responder.respond(response(request, results)));
         AcknowledgementBatches.applyAll(partitions, session.id(), requested(session.groupId(), body),
-                results -> responder.respond(response(request, results)));
+                applied -> {
+                    results.putAll(applied);
+                    pending.countDown();
+                });
         if (body.shareSessionEpoch() == ShareRequestMetadata.FINAL_EPOCH)
             session.end();
         else
             session.onAcknowledged();
+        pending.countDown();
     }
 
     private static ShareAcknowledgeResponseData refusal(Errors error) {

@@ -12,6 +12,9 @@ import org.junit.jupiter.api.Test;
 
 /** An auditor, whose only right is to read the trail, asks it in the console and with the command. */
 class AuditPageCases extends PageCases {
+    /** Other cases count the ACLs of names that begin with the hostile text. */
+    private static final String WRITER = "w" + HOSTILE;
+
     @Test
     void anAuditorFindsWhoGrantedARightAndWhoReadATopic() throws Exception {
         cluster.createTopic("ledger", 1);
@@ -19,11 +22,11 @@ class AuditPageCases extends PageCases {
         cluster.addUser("aud");
         cluster.addUser("rita");
         cluster.grant("aud", AclOperation.READ, ResourceType.TOPIC, AuditTopic.NAME);
-        cluster.grant(HOSTILE, AclOperation.WRITE, ResourceType.TOPIC, "ledger");
+        cluster.grant(WRITER, AclOperation.WRITE, ResourceType.TOPIC, "ledger");
         cluster.grant("rita", AclOperation.READ, ResourceType.TOPIC, "ledger");
 
         browser.logIn("aud").open("audit?topic=ledger&events=ACLS").reloadUntil("principal=User:rita")
-                .await("User:admin", "principal=User:" + HOSTILE, "Found 2 events",
+                .await("User:admin", "principal=User:" + WRITER, "Found 2 events",
                         "The trail reaches back to");
         browser.open("audit?topic=ledger&events=READS").await("may be incomplete", "are recorded only if");
 
@@ -41,7 +44,7 @@ class AuditPageCases extends PageCases {
         assertThat(cut.out()).contains("added audit.operations=read").hasLineCount(2);
         assertThat(cut.err()).contains("is cut", "--until");
         assertThat(cluster.call("aud", "GET",
-                Href.to("audit-export").with("about-user", HOSTILE).with("as", "csv").url(), "").body())
+                Href.to("audit-export").with("about-user", WRITER).with("as", "csv").url(), "").body())
                 .contains("\"CreateAcls\",\"topic\",\"ledger\",\"success\"");
         assertThat(cluster.run("rita", "audit").err()).contains("may not Read topic " + AuditTopic.NAME);
     }

@@ -36,7 +36,11 @@ class PemTest {
     }
 
     private static KeyPair keys(String algorithm) throws Exception {
-        return KeyPairGenerator.getInstance(algorithm).generateKeyPair();
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+        // The search for larger primes takes many seconds, and the encoding is the same.
+        if (algorithm.startsWith("RSA"))
+            generator.initialize(1024);
+        return generator.generateKeyPair();
     }
 
     @ParameterizedTest

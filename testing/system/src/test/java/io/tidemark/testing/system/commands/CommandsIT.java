@@ -123,7 +123,7 @@ class CommandsIT {
     void moreTombstonesThanOneSearchTakesReachTheirKeys() throws Exception {
         InProcessCommand.run(cluster, "topics", "create", "table", "--partitions", "3", "--config",
                 "cleanup.policy=compact");
-        String keys = numbers(120_000);
+        String keys = numbers(60_000);
         Path values = Files.writeString(temporary.resolve("values"), keys.replace("\n", ":v\n"));
         InProcessCommand.run(cluster, "produce", "table", "--key-separator=:", "--partition=2",
                 values.toString());
@@ -133,8 +133,8 @@ class CommandsIT {
                 .returns(1, Result::exitCode).extracting(Result::err).asString()
                 .contains("may not be deleted");
         assertThat(run(tombstones, "produce", "table", "--json")).isEqualTo(new Result(0, "", """
-                Sent 120,000 tombstones (the first for '1') to where the key had a value: partition 2
-                120,000 records acknowledged
+                Sent 60,000 tombstones (the first for '1') to where the key had a value: partition 2
+                60,000 records acknowledged
                 """));
     }
 

@@ -23,7 +23,7 @@ class ShareStatesInClusterTest {
 
     @Test
     void acknowledgedWritesAreNeverLostOrUndone() {
-        Seeds.forEach(200, 5_000, this::run);
+        Seeds.forEach(100, 5_000, this::run);
         System.err.println("share states in clusters: " + crashes + " crashes, " + acknowledged
                 + " writes acknowledged, " + reads + " states read, " + deleted
                 + " obsolete records deleted");

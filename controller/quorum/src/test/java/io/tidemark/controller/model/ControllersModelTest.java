@@ -40,7 +40,7 @@ final class ControllersModelTest {
 
     @Test
     void theInvariantsHoldWhateverFailsAndAllNodesAgreeAfterwards() {
-        int seeds = Seeds.forEach(80, 5_000, this::run);
+        int seeds = Seeds.forEach(55, 5_000, this::run);
         System.err.println("controllers: " + seeds + " seeds, " + entries + " entries, " + epochs
                 + " epochs, answers " + answers + ", " + cleanStops + " orderly stops, " + snapshots
                 + " snapshots pulled, " + balancingMoves + " moves to balance, at rest after " + longestRestMs

@@ -1,12 +1,16 @@
 package io.tidemark.testing.faults;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.faults.injection.Faults;
 import io.tidemark.testing.faults.machine.Equipment;
 import io.tidemark.testing.faults.machine.FaultWorkload;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The example in testing.md of a test that chooses its own faults. */
+@Tag(Campaign.PROCESSES)
+@Campaign.Only
 class LeaderIsolationIT {
     @Test
     void noAcknowledgedRecordIsLostWhenAnIsolatedLeaderIsReplaced() throws Exception {

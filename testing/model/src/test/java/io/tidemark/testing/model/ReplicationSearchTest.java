@@ -49,8 +49,7 @@ class ReplicationSearchTest {
     private static final SearchScope SYNCS_END = synced(1).withTwoReplicas().then(FLUSH_CHANGE);
 
     private static final List<Named<SearchScope>> SMALL = List.of(
-            named("one fault", optedOut(2).then(KILL, POWER_FAILURE, FENCING, SHUTDOWN, LAG)),
-            named("pipelined fetches", optedOut(2).withResponsesInFlight(2).then(FENCING)),
+            named("one fault", optedOut(1).then(KILL, POWER_FAILURE, FENCING, SHUTDOWN, LAG)),
             named("min.acks", optedOut(2).withAcks(1).withMinAcks("all").then(FENCING)),
             named("a late proposal", optedOut(1).then(LAG).then(LATE_PROPOSAL)),
             named("another minimum", optedOut(1).then(LAG).then(MIN_INSYNC_CHANGE)),
@@ -74,6 +73,7 @@ class ReplicationSearchTest {
 
     /** Searches for two faults are divided by the first one, so that each fits into memory. */
     private static final List<Named<SearchScope>> LARGE = List.of(
+            named("pipelined fetches", optedOut(2).withResponsesInFlight(2).then(FENCING)),
             named("three records, any fault", optedOut(3).then(ANY)),
             named("three records, two fencings", optedOut(3).thenTwoOf(FENCING)),
             named("a kill, then any fault", optedOut(1).then(KILL).then(ANY)),

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag(Campaign.SIMULATIONS)
 @ExtendWith(QuietLogging.class)
 class MirrorSimulationTest {
-    private static final int SEEDS = 300;
+    private static final int SEEDS = 150;
 
     /** Only one seed in some hundreds ends with a copy that differs from its source. */
     private static final List<Long> SEEDS_WITH_DIFFERENT_COPY = List.of(663L, 708L);

@@ -2,6 +2,7 @@ package io.tidemark.testing.system.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.Command;
 import io.tidemark.testing.cluster.InProcessCommand;
 import io.tidemark.testing.cluster.TidemarkCluster;
@@ -15,6 +16,7 @@ import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,6 +96,8 @@ class ClusterHealthIT {
 
     /** Without a majority, nobody fences the nodes that hang, so they stay among the admin client's choices. */
     @Test
+    @Tag(Campaign.PROCESSES)
+    @Campaign.Only
     void theStatusComesFromTheLastNodeWhileTheOthersHang() throws Exception {
         try (TidemarkCluster cluster = TidemarkCluster.create(home, LAUNCHER, 3, "")) {
             cluster.startAll();

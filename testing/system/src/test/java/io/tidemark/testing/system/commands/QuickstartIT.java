@@ -2,6 +2,7 @@ package io.tidemark.testing.system.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.AotCache;
 import io.tidemark.testing.cluster.Polling;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +60,8 @@ class QuickstartIT {
     }
 
     @Test
+    @Tag(Campaign.PROCESSES)
+    @Campaign.Only
     void aClusterThatIsKeptGoesOnUntilItIsStoppedAsItSays() throws Exception {
         Process quickstart = start("--keep");
         assertThat(quickstart.waitFor(PATIENCE_S, TimeUnit.SECONDS)).isTrue();

@@ -4,17 +4,21 @@ import static io.tidemark.testing.system.kubernetes.KubernetesTestbed.await;
 import static io.tidemark.testing.system.kubernetes.KubernetesTestbed.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.sim.Campaign;
 import io.tidemark.testing.cluster.Command;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Installs each variant in the chart's {@code ci} folder on a control plane without nodes, where no hook can run. */
+@Tag(Campaign.CLIENTS)
+@Campaign.Only
 class ChartInstallIT {
     private static final Path VARIANTS = HelmRelease.CHART.resolve("ci");
     private static final String SUFFIX = "-values.yaml";

@@ -29,11 +29,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Moves running applications from three secured nodes of Kafka to three of Tidemark, while a node of each is killed. The
- * campaign starts from Kafka 3.9.
+ * campaign of clients starts from Kafka 3.9.
  */
 @Tag(Campaign.CLIENTS)
+@Tag(Campaign.PROCESSES)
+@Campaign.Only
 class MirrorMoveIT {
-    private static final Path KAFKA = Campaign.isRunning()
+    private static final Path KAFKA = Campaign.isRunning(Campaign.CLIENTS)
             ? SecuredKafka.KAFKA_3 : SecuredKafka.KAFKA_4;
     private static final String SETTINGS = TidemarkCluster.PATIENT + TidemarkCluster.FEW_PARTITIONS
             + "default.replication.factor=3\ngroup.initial.rebalance.delay.ms=0\n";

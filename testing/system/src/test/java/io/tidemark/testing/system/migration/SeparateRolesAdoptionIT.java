@@ -50,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag(Campaign.CLIENTS)
 @Tag(Campaign.PROCESSES)
+@Campaign.Only
 class SeparateRolesAdoptionIT {
     private static final String TOPIC = "orders";
     private static final String COPIES = "copies";

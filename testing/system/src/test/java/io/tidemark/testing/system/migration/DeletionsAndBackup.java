@@ -87,24 +87,30 @@ record DeletionsAndBackup(ShopCluster cluster) {
                     .containsExactlyElementsOf(VALUES);
     }
 
-    /** Adds a point to the stored ones, verifies each, and returns the name of the last stored one. */
-    String continueBackup() throws Exception {
+    /**
+     * Adds a point to the stored ones, verifies each, and returns the name of the last stored one.
+     *
+     * @param beginsHistory whether the writer has recorded its disks, so that this node is known to be a copy
+     */
+    String continueBackup(boolean beginsHistory) throws Exception {
         String added = createPoint();
         List<JsonNode> points = new ArrayList<>();
         for (String line : cluster.run("backup list --json").lines().toList())
             points.add(JSON.readTree(line));
-        List<String> names = points.stream().map(each -> each.required("point").asText()).sorted().toList();
-        String history = added.substring(0, added.indexOf('-'));
-        assertThat(names).containsExactly(history + "-1", history + "-2", history + "-3");
+        List<String> stored = points.stream().map(each -> each.required("point").asText())
+                .filter(name -> !name.equals(added)).sorted().toList();
+        String history = stored.getFirst().substring(0, stored.getFirst().indexOf('-'));
+        assertThat(stored).containsExactly(history + "-1", history + "-2");
+        assertThat(added).matches(beginsHistory ? "\\w+-1" : history + "-3");
         for (JsonNode each : points) {
             String name = each.required("point").asText();
             cluster.run("backup verify --point " + name);
-            if (!name.equals(names.getFirst()))
+            if (!name.endsWith("-1"))
                 assertThat(each.required("uploadedBytes").asLong())
                         .as("the upload of the incremental " + name)
                         .isLessThan(each.required("bytes").asLong());
         }
-        return names.get(1);
+        return stored.getLast();
     }
 
     private void produce(String topic) throws Exception {

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -36,6 +37,9 @@ class StoredFormatsIT {
     private static final Path ARCHIVES = Path.of("src/test/resources/stored").toAbsolutePath();
     private static final String CONTENTS = "contents.txt";
 
+    /** The releases that store no schedules, no ordered queues, and no owner of a backup. */
+    private static final Set<String> BEFORE_1_2 = Set.of("6143bf9", "8c3dbce4", "09756db1", "3d0ece19");
+
     /** The writer's address stays in the metadata, so it is one at which no other test listens. */
     private static final String WRITER_ADDRESS = "127.0.0.2";
 
@@ -44,11 +48,12 @@ class StoredFormatsIT {
 
     @ParameterizedTest
     @CsvSource({"6143bf9, 1, stopped", "8c3dbce4, 2, stopped", "8c3dbce4, 2, killed", "09756db1, 3, stopped",
-        "09756db1, 3, killed", "3d0ece19, 4, stopped", "3d0ece19, 4, killed"})
+        "09756db1, 3, killed", "3d0ece19, 4, stopped", "3d0ece19, 4, killed", "4e899b5ec, 4, stopped",
+        "4e899b5ec, 4, killed"})
     void theFilesOfAnEarlierReleaseOpenWhole(String commit, int level, String end) throws Exception {
         Path archive = ARCHIVES.resolve(commit + "-" + end + ".tar.gz");
         if (Boolean.getBoolean("regenerate") && !Files.exists(archive))
-            write(archive, System.getProperty("upgrade.from", commit), level, end.equals("killed"));
+            write(archive, commit, level, end.equals("killed"));
         Command.in(directory, "tar", "-xzmf", archive.toString(), "--no-same-owner").output();
 
         try (ShopCluster cluster = ShopCluster.create(directory.toAbsolutePath(), 1, level > 1,
@@ -67,9 +72,14 @@ class StoredFormatsIT {
                     .extracting(Row::value).doesNotContain("left open");
             if (features.isPresent())
                 features.get().requireStateOfMirror();
+            if (!BEFORE_1_2.contains(commit)) {
+                SchedulesAndQueue stored = new SchedulesAndQueue(cluster);
+                stored.requireStateOfSchedules();
+                stored.requireStateOfQueue();
+            }
             if (backup.isPresent()) {
                 backup.get().requireStateOfTopics();
-                requireRestore(backup.get().continueBackup());
+                requireRestore(backup.get().continueBackup(!BEFORE_1_2.contains(commit)));
             }
             assertThat(Files.readAllLines(cluster.nodes().output(1))).noneMatch(DAMAGE.asPredicate());
         }
@@ -88,9 +98,12 @@ class StoredFormatsIT {
         }
     }
 
-    /** Leaves out what a point lacks. Restored topics have new ids, and groups get their protocol from their next members. */
+    /**
+     * Leaves out what a point lacks. A new cluster has the highest level, restored topics have new ids, and groups get
+     * their protocol from their next members.
+     */
     private static List<String> inBackups(List<String> contents) {
-        return contents.stream().filter(line -> !line.matches("(cluster|token|transactional) .*"))
+        return contents.stream().filter(line -> !line.matches("(cluster|token|transactional|feature metadata.version) .*"))
                 .map(line -> line.replaceFirst("^(topic \\S+) \\S+", "$1"))
                 .map(line -> line.replaceFirst("^offset (CONSUMER|STREAMS)", "offset CLASSIC")).sorted()
                 .toList();
@@ -128,7 +141,8 @@ class StoredFormatsIT {
         return producer;
     }
 
-    private void write(Path archive, String release, int level, boolean isKilled) throws Exception {
+    private void write(Path archive, String commit, int level, boolean isKilled) throws Exception {
+        String release = System.getProperty("upgrade.from", commit);
         // The file remote-storage.origin records this path, so it is not one in the checkout.
         Path home = Files.createTempDirectory(Path.of("/tmp"), "writer");
         try (ShopCluster cluster = ShopCluster.create(home, 1, level > 1,
@@ -141,6 +155,8 @@ class StoredFormatsIT {
             if (!isKilled)
                 cluster.run("topics create wide --partitions 200"); // so that the stop writes .tidemark_closed_logs
             load(cluster);
+            if (!BEFORE_1_2.contains(commit))
+                new SchedulesAndQueue(cluster).write();
             if (backup.isPresent()) {
                 backup.get().createPoint();
                 backup.get().writeTopics();

@@ -6,6 +6,7 @@ import io.tidemark.common.wire.MalformedFrame.Reason;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Readable;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +28,11 @@ final class ByteBufReadable implements Readable {
     private static final int MAX_VARINT_SHIFT = 28;
     private static final int MAX_VARLONG_SHIFT = 63;
 
-    private final ByteBuf buf;
     private final WireLimits limits;
+    private ByteBuf buf;
+
+    /** The position in {@code buf}, whose own indexes do not change. */
+    private int index;
     private boolean watchingArrays;
     private int markedIndex;
     private int markedTaggedFields;
@@ -39,13 +43,23 @@ final class ByteBufReadable implements Readable {
     private boolean hasViews;
     private double cubes;
 
-    /** The difference between an index of this buffer and the same one of the buffer that it duplicates. */
-    private int shift;
-
-    /** Reads {@code buf} and advances its reader index; pass a duplicate to keep the index. */
+    /** Reads {@code buf} from its reader index on. */
     ByteBufReadable(ByteBuf buf, WireLimits limits) {
         this.buf = buf;
         this.limits = limits;
+        index = buf.readerIndex();
+    }
+
+    /** Continues as a new reader of another frame. */
+    ByteBufReadable restart(ByteBuf frame) {
+        buf = frame;
+        index = frame.readerIndex();
+        watchingArrays = false;
+        pendingLength = NO_LENGTH;
+        taggedFields = 0;
+        values = 0;
+        hasViews = false;
+        return this;
     }
 
     WireLimits limits() {
@@ -59,7 +73,7 @@ final class ByteBufReadable implements Readable {
     void markAndWatchArrays() {
         watchingArrays = true;
         cubes = 0;
-        markedIndex = buf.readerIndex();
+        markedIndex = index;
         markedTaggedFields = taggedFields;
         markedValues = values;
     }
@@ -67,7 +81,7 @@ final class ByteBufReadable implements Readable {
     /** Returns to the mark and the counts of that time; only the limits bound arrays from now on. */
     void resetAndTrustArrays() {
         watchingArrays = false;
-        buf.readerIndex(markedIndex);
+        index = markedIndex;
         taggedFields = markedTaggedFields;
         values = markedValues;
     }
@@ -79,40 +93,35 @@ final class ByteBufReadable implements Readable {
 
     @Override
     public byte readByte() {
-        require(Byte.BYTES);
-        return buf.readByte();
+        return buf.getByte(advance(Byte.BYTES));
     }
 
     @Override
     public short readShort() {
-        require(Short.BYTES);
-        return buf.readShort();
+        return buf.getShort(advance(Short.BYTES));
     }
 
     @Override
     public int readInt() {
-        require(Integer.BYTES);
-        int value = buf.readInt();
+        int value = buf.getInt(advance(Integer.BYTES));
         pendingLength = value;
         return value;
     }
 
     @Override
     public long readLong() {
-        require(Long.BYTES);
-        return buf.readLong();
+        return buf.getLong(advance(Long.BYTES));
     }
 
     /** Skips {@code length} bytes. */
     void skip(int length) {
         requireLength(length);
-        buf.skipBytes(length);
+        advance(length);
     }
 
     @Override
     public double readDouble() {
-        require(Double.BYTES);
-        return buf.readDouble();
+        return buf.getDouble(advance(Double.BYTES));
     }
 
     @Override
@@ -120,7 +129,7 @@ final class ByteBufReadable implements Readable {
         requireLength(length);
         chargeCopy(length);
         byte[] bytes = new byte[length];
-        buf.readBytes(bytes);
+        buf.getBytes(advance(length), bytes);
         return bytes;
     }
 
@@ -129,8 +138,7 @@ final class ByteBufReadable implements Readable {
         requireLength(length);
         chargeValues(1);
         hasViews = true;
-        ByteBuffer view = buf.nioBuffer(buf.readerIndex(), length);
-        buf.skipBytes(length);
+        ByteBuffer view = buf.nioBuffer(advance(length), length);
         // At position 0 and with its limit at the capacity, as in kafka-clients.
         return view.position() == 0 && view.capacity() == length ? view : view.slice();
     }
@@ -146,14 +154,41 @@ final class ByteBufReadable implements Readable {
             return "";
         }
         chargeCopy(length);
-        String text = buf.toString(buf.readerIndex(), length, StandardCharsets.UTF_8);
+        String text = buf.toString(advance(length), length, StandardCharsets.UTF_8);
         // A byte that is not UTF-8 becomes three when the text is written again, to a response or to the controller.
         if (length > Short.MAX_VALUE / 3 && ByteBufUtil.utf8Bytes(text) > Short.MAX_VALUE) {
             throw new MalformedFrame(Reason.STRING_TOO_LONG,
                     "a string of " + length + " bytes that are not UTF-8");
         }
-        buf.skipBytes(length);
         return text;
+    }
+
+    /** As {@link #readString(int)}, but returns {@code likely} instead of an equal copy of it. */
+    String readString(int length, String likely) {
+        requireLength(length);
+        boolean isEqual = length == likely.length();
+        // A byte above ASCII is negative, so it equals no char.
+        for (int i = 0; isEqual && i < length; i++)
+            isEqual = buf.getByte(index + i) == likely.charAt(i);
+        if (!isEqual)
+            return readString(length);
+        advance(length);
+        return likely;
+    }
+
+    /** As {@link #readUuid()}, but returns {@code likely} instead of an equal copy of it. */
+    Uuid readUuid(Uuid likely) {
+        long high = readLong();
+        long low = readLong();
+        boolean isEqual = high == likely.getMostSignificantBits() && low == likely.getLeastSignificantBits();
+        return isEqual ? likely : new Uuid(high, low);
+    }
+
+    /** Reads the length of a compact array, and charges it; -1 stands for null. */
+    int readCompactLength() {
+        int length = readUnsignedVarint() - 1;
+        remaining();
+        return length;
     }
 
     @Override
@@ -222,7 +257,11 @@ final class ByteBufReadable implements Readable {
             pendingLength = NO_LENGTH;
             chargeArray(length);
         }
-        return buf.readableBytes();
+        return bytesLeft();
+    }
+
+    int bytesLeft() {
+        return buf.writerIndex() - index;
     }
 
     /** A reader of the remaining bytes, with what is left of the limits. */
@@ -234,16 +273,14 @@ final class ByteBufReadable implements Readable {
 
     /** An independent reader at the same position, with the same counts. */
     ByteBufReadable duplicate() {
-        ByteBufReadable duplicate = new ByteBufReadable(buf.duplicate(), limits);
-        // Netty's duplicate of a slice, as frames are, counts its indices from where the sliced buffer begins.
-        duplicate.shift = duplicate.buf.readerIndex() - buf.readerIndex();
+        ByteBufReadable duplicate = new ByteBufReadable(buf, limits);
         duplicate.seekTo(this);
         return duplicate;
     }
 
     /** Moves this reader, a duplicate of {@code other}, to the position and the counts of {@code other}. */
     void seekTo(ByteBufReadable other) {
-        buf.readerIndex(other.buf.readerIndex() + shift);
+        index = other.index;
         watchingArrays = other.watchingArrays;
         taggedFields = other.taggedFields;
         values = other.values;
@@ -284,10 +321,17 @@ final class ByteBufReadable implements Readable {
         require(length);
     }
 
+    /** Moves past bytes that must be there, and returns the index of the first. */
+    private int advance(int bytes) {
+        require(bytes);
+        index += bytes;
+        return index - bytes;
+    }
+
     private void require(int bytes) {
-        if (bytes > buf.readableBytes()) {
+        if (bytes > bytesLeft()) {
             throw new MalformedFrame(Reason.TRUNCATED,
-                    "needs " + bytes + " bytes more, " + buf.readableBytes() + " are there");
+                    "needs " + bytes + " bytes more, " + bytesLeft() + " are there");
         }
     }
 

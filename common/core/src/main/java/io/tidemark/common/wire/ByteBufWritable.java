@@ -20,7 +20,8 @@ final class ByteBufWritable implements Writable {
     private record Cut(int headIndex, SendPart records) {}
 
     private final ByteBuf head;
-    private final List<Cut> cuts = new ArrayList<>(0);
+    private List<Cut> cuts = List.of();
+    private long recordBytes;
 
     ByteBufWritable(ByteBuf head) {
         this.head = head;
@@ -89,9 +90,15 @@ final class ByteBufWritable implements Writable {
     @Override
     public void writeRecords(BaseRecords records) {
         // An empty region is a part as well, since it may keep a file open and must be released.
-        if (records.sizeInBytes() > 0 || records instanceof RecordsRegion) {
-            cuts.add(new Cut(head.writerIndex(), part(records)));
+        if (records.sizeInBytes() == 0 && !(records instanceof RecordsRegion)) {
+            return;
         }
+        if (cuts.isEmpty()) {
+            cuts = new ArrayList<>(1);
+        }
+        SendPart part = part(records);
+        cuts.add(new Cut(head.writerIndex(), part));
+        recordBytes += part.sizeInBytes();
     }
 
     private static SendPart part(BaseRecords records) {
@@ -107,11 +114,7 @@ final class ByteBufWritable implements Writable {
 
     /** Everything written so far, records included, in bytes. */
     long sizeInBytes() {
-        long size = head.readableBytes();
-        for (Cut cut : cuts) {
-            size += cut.records.sizeInBytes();
-        }
-        return size;
+        return head.readableBytes() + recordBytes;
     }
 
     /** The parts, in order. They take over the head, which is freed when all of them are released. */
@@ -121,7 +124,8 @@ final class ByteBufWritable implements Writable {
         }
         List<SendPart> parts = new ArrayList<>(2 * cuts.size() + 1);
         int from = head.readerIndex();
-        for (Cut cut : cuts) {
+        for (int i = 0; i < cuts.size(); i++) {
+            Cut cut = cuts.get(i);
             addHead(parts, from, cut.headIndex);
             parts.add(cut.records);
             from = cut.headIndex;

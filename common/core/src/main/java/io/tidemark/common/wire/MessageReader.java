@@ -25,15 +25,26 @@ final class MessageReader {
 
     /** Fills a header, which has no hash tables. */
     static <M extends Message> M readHeader(M header, short version, ByteBufReadable in) {
-        return guarded(header, version, () -> header.read(in, version));
+        try {
+            header.read(in, version);
+            return header;
+        } catch (RuntimeException e) {
+            throw malformed(header, version, e);
+        }
     }
 
     /** Fills {@code body} from the bytes; {@code schema} is that of {@code version}. */
     static <M extends Message> M readBody(M body, Schema schema, short version, ByteBufReadable in) {
-        if (!KEYED.get(body.getClass())) {
-            return guarded(body, version, () -> body.read(in, version));
+        try {
+            if (KEYED.get(body.getClass())) {
+                readKeyed(body, schema, version, in);
+            } else {
+                body.read(in, version);
+            }
+            return body;
+        } catch (RuntimeException e) {
+            throw malformed(body, version, e);
         }
-        return guarded(body, version, () -> readKeyed(body, schema, version, in));
     }
 
     /** Reads without a check for collisions, unless there are arrays so large that colliding keys would matter. */
@@ -52,16 +63,12 @@ final class MessageReader {
         }
     }
 
-    private static <M extends Message> M guarded(M message, short version, Runnable reading) {
-        try {
-            reading.run();
-            return message;
-        } catch (MalformedFrame | IllegalReferenceCountException e) {
-            // The second is a bug on our side (the frame was released too early), not the sender's fault.
-            throw e;
-        } catch (RuntimeException e) {
-            throw new MalformedFrame(Reason.CONTENT, message.getClass().getSimpleName() + " version "
-                    + version + ": " + e.getMessage(), e);
+    private static RuntimeException malformed(Message message, short version, RuntimeException e) {
+        // The second is a bug on our side (the frame was released too early), not the sender's fault.
+        if (e instanceof MalformedFrame || e instanceof IllegalReferenceCountException) {
+            return e;
         }
+        return new MalformedFrame(Reason.CONTENT,
+                message.getClass().getSimpleName() + " version " + version + ": " + e.getMessage(), e);
     }
 }

@@ -7,21 +7,19 @@ import java.util.List;
  * over. Owned by one thread.
  */
 public record OutgoingFrame(List<SendPart> parts) {
-    public OutgoingFrame {
-        parts = List.copyOf(parts);
-    }
-
     /** The size of all parts, the length prefix included, in bytes. */
     public long sizeInBytes() {
         long size = 0;
-        for (SendPart part : parts) {
-            size += part.sizeInBytes();
+        for (int i = 0; i < parts.size(); i++) {
+            size += parts.get(i).sizeInBytes();
         }
         return size;
     }
 
     /** Releases every part of a frame that will not be sent. */
     public void release() {
-        parts.forEach(SendPart::release);
+        for (int i = 0; i < parts.size(); i++) {
+            parts.get(i).release();
+        }
     }
 }

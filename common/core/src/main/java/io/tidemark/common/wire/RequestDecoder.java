@@ -37,17 +37,17 @@ public final class RequestDecoder {
      */
     public DecodedRequest decode(ByteBuf frame) {
         Framer.checked(frame.readableBytes(), limits);
-        ByteBufReadable start = new ByteBufReadable(frame.duplicate(), limits);
-        short key = start.readShort();
-        short version = start.readShort();
-        int correlationId = start.readInt();
+        ByteBufReadable in = new ByteBufReadable(frame, limits);
+        short key = in.readShort();
+        short version = in.readShort();
+        int correlationId = in.readInt();
         if (!ApiKeys.hasId(key) || !ApiKeys.forId(key).hasValidVersion()) {
             return key == NodeStatusApi.KEY ? nodeStatus(version, frame)
                     : new UnknownApi(key, version, correlationId);
         }
         ApiKeys apiKey = ApiKeys.forId(key);
         if (apiKey.isVersionSupported(version) && served.serves(apiKey, version)) {
-            return request(apiKey, version, frame);
+            return request(apiKey, version, in.restart(frame));
         }
         return apiKey == ApiKeys.API_VERSIONS ? new UnservedApiVersions(version, correlationId)
                 : new UnservedVersion(apiKey, version, correlationId);
@@ -62,18 +62,18 @@ public final class RequestDecoder {
             throw new MalformedFrame(Reason.FRAME_TOO_LARGE, "NodeStatus of " + frame.readableBytes()
                     + " bytes, at most " + NodeStatusApi.MAX_REQUEST_BYTES + " are allowed");
         }
-        ByteBuf rest = frame.duplicate();
+        ByteBufReadable in = new ByteBufReadable(frame, limits);
         RequestHeaderData header = MessageReader.readHeader(new RequestHeaderData(),
-                NodeStatusApi.REQUEST_HEADER_VERSION, new ByteBufReadable(rest, limits));
+                NodeStatusApi.REQUEST_HEADER_VERSION, in);
         try {
-            return new NodeStatus(header.correlationId(), NodeStatusParser.parse(rest.nioBuffer()));
+            return new NodeStatus(header.correlationId(),
+                    NodeStatusParser.parse(in.readByteBuffer(in.bytesLeft())));
         } catch (IOException e) {
             throw new MalformedFrame(Reason.CONTENT, "NodeStatus: " + e.getMessage(), e);
         }
     }
 
-    private Request request(ApiKeys apiKey, short version, ByteBuf frame) {
-        ByteBufReadable in = new ByteBufReadable(frame.duplicate(), limits);
+    private Request request(ApiKeys apiKey, short version, ByteBufReadable in) {
         RequestHeaderData header = MessageReader.readHeader(new RequestHeaderData(),
                 apiKey.requestHeaderVersion(version), in);
         ApiMessage body = MessageReader.readBody(apiKey.messageType.newRequest(),

@@ -37,7 +37,7 @@ public final class ResponseDecoder {
      */
     public DecodedResponse decode(ApiKeys apiKey, short version, ByteBuf frame) {
         Framer.checked(frame.readableBytes(), limits);
-        ByteBufReadable in = new ByteBufReadable(frame.duplicate(), limits);
+        ByteBufReadable in = new ByteBufReadable(frame, limits);
         ResponseHeaderData header = MessageReader.readHeader(new ResponseHeaderData(),
                 apiKey.responseHeaderVersion(version), in);
         short written = apiKey == ApiKeys.API_VERSIONS ? apiVersionsVersion(version, frame) : version;

@@ -113,7 +113,7 @@ class CollisionCheckTest {
                 ByteBufReadable in = new ByteBufReadable(frame, WireLimits.REQUESTS);
                 MessageReader.readHeader(of.newHeader(), of.headerVersion(), in);
                 CollisionCheck.check(of.newBody().getClass(), of.schema(), of.version(), in, 1_000_000);
-                assertThat(frame.isReadable()).as("%s", of).isFalse();
+                assertThat(in.bytesLeft()).as("%s", of).isZero();
             }
         }
     }

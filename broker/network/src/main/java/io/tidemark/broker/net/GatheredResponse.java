@@ -28,8 +28,8 @@ final class GatheredResponse {
             return false;
         long regions = 0;
         boolean isBuffered = true;
-        for (SendPart part : frame.parts()) {
-            if (part instanceof SendPart.Records records) {
+        for (int i = 0; i < frame.parts().size(); i++) {
+            if (frame.parts().get(i) instanceof SendPart.Records records) {
                 LogRegion region = ((SegmentRegion) records.region()).region();
                 isBuffered &= region.isBuffered();
                 if ((!isBuffered && frame.sizeInBytes() > MAX_BYTES) || !region.isCachedFrom(0))
@@ -49,8 +49,8 @@ final class GatheredResponse {
     static ByteBuf copy(OutgoingFrame frame, ByteBufAllocator allocator) throws IOException {
         ByteBuf all = allocator.directBuffer((int) frame.sizeInBytes());
         try {
-            for (SendPart part : frame.parts())
-                append(part, all);
+            for (int i = 0; i < frame.parts().size(); i++)
+                append(frame.parts().get(i), all);
             return all;
         } catch (IOException | RuntimeException e) {
             all.release();

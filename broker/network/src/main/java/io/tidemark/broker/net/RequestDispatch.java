@@ -6,6 +6,7 @@ import io.tidemark.broker.net.NetCounters.CloseReason;
 import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.common.sasl.LoginThreads;
 import io.tidemark.common.wire.DecodedRequest;
+import io.tidemark.common.wire.PooledRequestDecoder;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,9 @@ final class RequestDispatch {
 
     /** Null on a listener without authentication. */
     private volatile @Nullable ConnectionLogin login;
+
+    /** Null until the client has turned out to be a broker. */
+    private @Nullable PooledRequestDecoder pooledDecoder;
 
     /** Whether requests wait for the principal builder. */
     private boolean isIdentifying;
@@ -76,13 +80,19 @@ final class RequestDispatch {
         boolean isKept = false;
         try {
             if (login == null || login.admits(frame))
-                isKept = dispatch(context.decoder().decode(frame), received, nowNanos);
+                isKept = dispatch(decode(frame), received, nowNanos);
             else
                 login.receive(frame);
         } finally {
             if (!isKept)
                 received.release();
         }
+    }
+
+    private DecodedRequest decode(ByteBuf frame) {
+        if (pooledDecoder == null && connection.isBroker())
+            pooledDecoder = new PooledRequestDecoder(context.decoder());
+        return pooledDecoder == null ? context.decoder().decode(frame) : pooledDecoder.decode(frame);
     }
 
     /** Returns whether the request still uses its frame. */

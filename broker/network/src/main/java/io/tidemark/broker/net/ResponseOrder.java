@@ -6,6 +6,7 @@ import io.tidemark.broker.net.frame.FrameReceiver;
 import io.tidemark.broker.net.frame.NoMemoryForFrame;
 import io.tidemark.common.wire.DecodedRequest;
 import io.tidemark.common.wire.OutgoingFrame;
+import io.tidemark.common.wire.PooledFetchResponse;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -62,7 +63,10 @@ final class ResponseOrder {
 
         @Override
         public void respond(ApiMessage message) {
-            onShard(() -> complete(this, message));
+            if (connection.shard().inShard())
+                complete(this, message);
+            else
+                onShard(() -> complete(this, message));
         }
 
         @Override
@@ -223,16 +227,20 @@ final class ResponseOrder {
 
     /** Returns a frame that owns the response's file regions; releases them if it fails. */
     private OutgoingFrame encode(UnansweredRequest request, ApiMessage response) {
+        OutgoingFrame frame;
         try {
-            OutgoingFrame frame = request.encode(response, context.encoder());
+            frame = request.encode(response, context.encoder());
             connection.activity().onResponse(frame.sizeInBytes());
             if (request.isFetch())
                 connection.usage().onConsumed(frame.sizeInBytes());
-            return frame;
         } catch (RuntimeException e) {
             SegmentRegion.releaseAll(response);
             throw e;
         }
+        request.recycle();
+        if (response instanceof PooledFetchResponse pooled)
+            pooled.recycle();
+        return frame;
     }
 
     /** Drops all responses from now on. A request that is not complete yet keeps its frame until it is. */

@@ -7,6 +7,7 @@ import io.tidemark.broker.net.activity.ConnectionActivity;
 import io.tidemark.common.wire.DecodedRequest;
 import io.tidemark.common.wire.NodeStatusBody;
 import io.tidemark.common.wire.OutgoingFrame;
+import io.tidemark.common.wire.PooledFetchRequest;
 import io.tidemark.common.wire.ResponseEncoder;
 import io.tidemark.common.wire.SendPart;
 import io.tidemark.common.wire.WireLimits;
@@ -58,6 +59,9 @@ sealed interface UnansweredRequest {
         return (long) size.sizeExcludingZeroCopy() * WireLimits.HEAP_BYTES_PER_BYTE;
     }
 
+    /** Called when its response has been written, and so no handler uses it any more. */
+    default void recycle() {}
+
     /** Writes the response. */
     OutgoingFrame encode(ApiMessage response, ResponseEncoder encoder);
 
@@ -67,13 +71,15 @@ sealed interface UnansweredRequest {
      * @param version of the response
      * @param sinceNanos when it arrived; {@link #NOT_MEASURED} for requests before the end of a login
      * @param isOfFollower whether it is a fetch of a follower
+     * @param pooled the request, if it belongs to a pool
      */
     record OfKafka(ApiKeys apiKey, short version, int correlationId, long sinceNanos,
-            boolean isOfFollower, List<Object> unacknowledgedTopics) implements UnansweredRequest {
+            boolean isOfFollower, List<Object> unacknowledgedTopics,
+            @Nullable PooledFetchRequest pooled) implements UnansweredRequest {
         static final long NOT_MEASURED = Long.MIN_VALUE;
 
         OfKafka(ApiKeys apiKey, short version, int correlationId) {
-            this(apiKey, version, correlationId, NOT_MEASURED, false, List.of());
+            this(apiKey, version, correlationId, NOT_MEASURED, false, List.of(), null);
         }
 
         /** @param nowNanos when the request arrived */
@@ -81,7 +87,14 @@ sealed interface UnansweredRequest {
             boolean isOfFollower = request.body() instanceof FetchRequestData fetch
                     && Math.max(fetch.replicaId(), fetch.replicaState().replicaId()) >= 0;
             return new OfKafka(request.apiKey(), request.version(), request.correlationId(), nowNanos,
-                    isOfFollower, ConnectionActivity.unacknowledgedTopics(request.body()));
+                    isOfFollower, ConnectionActivity.unacknowledgedTopics(request.body()),
+                    request.body() instanceof PooledFetchRequest pooled ? pooled : null);
+        }
+
+        @Override
+        public void recycle() {
+            if (pooled != null)
+                pooled.recycle();
         }
 
         @Override

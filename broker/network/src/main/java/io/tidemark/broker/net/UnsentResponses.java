@@ -47,6 +47,7 @@ final class UnsentResponses {
     private final ListenerContext context;
     private final ClientMemoryLimit.Share held;
     private final WaitingResponses queued;
+    private final Runnable flush = this::flush;
     private boolean isFlushDue;
     private boolean isEnded;
 
@@ -87,8 +88,8 @@ final class UnsentResponses {
         } else if (!queued.isEmpty()) {
             queued.add(frame);
         } else {
-            for (SendPart part : frame.parts())
-                channel.write(((SendPart.Bytes) part).buffer(), channel.voidPromise());
+            for (int i = 0; i < frame.parts().size(); i++)
+                channel.write(((SendPart.Bytes) frame.parts().get(i)).buffer(), channel.voidPromise());
         }
         // At once, since one append can complete the fetches of thousands of connections in this turn.
         recount();
@@ -122,7 +123,7 @@ final class UnsentResponses {
         if (isFlushDue)
             return;
         isFlushDue = true;
-        shard.execute(this::flush);
+        shard.execute(flush);
     }
 
     private void flush() {
@@ -174,7 +175,7 @@ final class UnsentResponses {
 
     private void flushNextTurn() {
         // A timer, since the shard would run a task before it polls its sockets again.
-        shard.schedule(0, this::flush);
+        shard.schedule(0, flush);
     }
 
     /** Returns whether the socket can take more responses. */

@@ -184,11 +184,17 @@ final class ByteBufReadable implements Readable {
         return isEqual ? likely : new Uuid(high, low);
     }
 
-    /** Reads the length of a compact array, and charges it; -1 stands for null. */
+    /** Reads the length of a compact array that must not be null, and charges it. */
     int readCompactLength() {
         int length = readUnsignedVarint() - 1;
+        requireLength(length);
         remaining();
         return length;
+    }
+
+    /** Reads the number of a struct's tagged fields, and returns whether there are none. */
+    boolean readNoTags() {
+        return readUnsignedVarint() == 0;
     }
 
     @Override

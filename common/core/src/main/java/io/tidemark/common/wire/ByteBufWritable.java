@@ -1,6 +1,7 @@
 package io.tidemark.common.wire;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -85,6 +86,22 @@ final class ByteBufWritable implements Writable {
             rest >>>= 7;
         }
         head.writeByte((int) rest);
+    }
+
+    /** Writes the length of an array, a string or records in a flexible version. */
+    void writeCompactLength(int length) {
+        writeUnsignedVarint(length + 1);
+    }
+
+    void writeCompactString(String text) {
+        int bytes = ByteBufUtil.utf8Bytes(text);
+        writeCompactLength(bytes);
+        ByteBufUtil.reserveAndWriteUtf8(head, text, bytes);
+    }
+
+    /** Ends a struct without tagged fields. */
+    void writeNoTags() {
+        head.writeByte(0);
     }
 
     @Override

@@ -33,6 +33,25 @@ final class FrameEncoder {
         }
     }
 
+    /**
+     * Completes the frame of a {@link PlainFormat plain} message, or releases {@code head} and throws.
+     *
+     * @param head has room for the length, and then the fields of a flexible header
+     */
+    static <M extends Message> OutgoingFrame encodePlain(ByteBuf head, PlainFormat<M> format, M body,
+            short version) {
+        try {
+            ByteBufWritable out = new ByteBufWritable(head);
+            out.writeNoTags();
+            format.write(body, version, out);
+            head.setInt(head.readerIndex(), Math.toIntExact(out.sizeInBytes() - Framer.PREFIX_BYTES));
+            return new OutgoingFrame(out.parts());
+        } catch (RuntimeException e) {
+            head.release();
+            throw e;
+        }
+    }
+
     /** Kafka counts records and some byte fields as zero-copy; here only records are. */
     private static int headSize(Message body, MessageSizeAccumulator size) {
         return hasRecords(body) ? size.sizeExcludingZeroCopy() : size.totalSize();

@@ -28,6 +28,14 @@ public final class RequestDecoder {
         this.served = served;
     }
 
+    WireLimits limits() {
+        return limits;
+    }
+
+    boolean serves(ApiKeys apiKey, short version) {
+        return apiKey.isVersionSupported(version) && served.serves(apiKey, version);
+    }
+
     /**
      * Reads the frame from its reader index to its writer index; neither changes. The caller keeps the ownership of the
      * frame, and must not release it while the body is in use.
@@ -46,7 +54,7 @@ public final class RequestDecoder {
                     : new UnknownApi(key, version, correlationId);
         }
         ApiKeys apiKey = ApiKeys.forId(key);
-        if (apiKey.isVersionSupported(version) && served.serves(apiKey, version)) {
+        if (serves(apiKey, version)) {
             return request(apiKey, version, in.restart(frame));
         }
         return apiKey == ApiKeys.API_VERSIONS ? new UnservedApiVersions(version, correlationId)

@@ -1,7 +1,10 @@
 package io.tidemark.common.wire;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
 import io.tidemark.common.status.NodeStatusApi;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -9,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the request frames that a node sends to another node. Immutable; as thread-safe as its allocator. */
 public final class RequestEncoder {
+    /** The length, key, version and correlation id, the length of the client id, and the number of tagged fields. */
+    private static final int PLAIN_HEADER_BYTES = Framer.PREFIX_BYTES + 3 * Short.BYTES + Integer.BYTES + 1;
+
     private final ByteBufAllocator allocator;
 
     public RequestEncoder(ByteBufAllocator allocator) {
@@ -24,8 +30,24 @@ public final class RequestEncoder {
      */
     public OutgoingFrame encode(short version, int correlationId, @Nullable String clientId,
             ApiMessage body) {
+        OutgoingFrame plain = body instanceof FetchRequestData fetch && clientId != null
+                ? encodePlain(version, correlationId, clientId, fetch) : null;
+        if (plain != null)
+            return plain;
         return encode(new RequestHeaderData().setRequestApiKey(body.apiKey()).setRequestApiVersion(version)
                 .setCorrelationId(correlationId).setClientId(clientId), body);
+    }
+
+    private @Nullable OutgoingFrame encodePlain(short version, int correlationId, String clientId,
+            FetchRequestData fetch) {
+        int bytes = PlainFetchRequest.FORMAT.maxBytes(fetch, version);
+        int idBytes = ByteBufUtil.utf8Bytes(clientId);
+        if (bytes == PlainFormat.NOT_PLAIN || idBytes > Short.MAX_VALUE)
+            return null;
+        ByteBuf head = allocator.ioBuffer(PLAIN_HEADER_BYTES + idBytes + bytes).writeInt(0)
+                .writeShort(fetch.apiKey()).writeShort(version).writeInt(correlationId).writeShort(idBytes);
+        ByteBufUtil.reserveAndWriteUtf8(head, clientId, idBytes);
+        return FrameEncoder.encodePlain(head, PlainFetchRequest.FORMAT, fetch, version);
     }
 
     /** As {@link #encode(short, int, String, ApiMessage)}, in the version that {@code header} contains. */

@@ -4,9 +4,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.tidemark.common.status.NodeStatusApi;
 import java.util.function.IntFunction;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes response frames. Immutable; as thread-safe as its allocator.
@@ -15,6 +18,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * yet which versions are served (KIP-511).
  */
 public final class ResponseEncoder {
+    /** The length, the correlation id, and the number of tagged fields. */
+    private static final int PLAIN_HEADER_BYTES = Framer.PREFIX_BYTES + Integer.BYTES + 1;
+
     private final IntFunction<ByteBuf> buffers;
 
     public ResponseEncoder(ByteBufAllocator allocator) {
@@ -35,8 +41,25 @@ public final class ResponseEncoder {
      * @throws RuntimeException if the body has a value that this version cannot carry: a bug of the handler
      */
     public OutgoingFrame encode(ApiKeys apiKey, short version, int correlationId, ApiMessage body) {
+        OutgoingFrame plain = switch (body) {
+            case FetchResponseData fetch -> encodePlain(PlainFetchResponse.FORMAT, version, correlationId, fetch);
+            case ProduceResponseData produce ->
+                encodePlain(PlainProduceResponse.FORMAT, version, correlationId, produce);
+            default -> null;
+        };
+        if (plain != null)
+            return plain;
         ResponseHeaderData header = new ResponseHeaderData().setCorrelationId(correlationId);
         return FrameEncoder.encode(header, apiKey.responseHeaderVersion(version), body, version, buffers);
+    }
+
+    private <M extends ApiMessage> @Nullable OutgoingFrame encodePlain(PlainFormat<M> format, short version,
+            int correlationId, M body) {
+        int bytes = format.maxBytes(body, version);
+        if (bytes == PlainFormat.NOT_PLAIN)
+            return null;
+        ByteBuf head = buffers.apply(PLAIN_HEADER_BYTES + bytes).writeInt(0).writeInt(correlationId);
+        return FrameEncoder.encodePlain(head, format, body, version);
     }
 
     /** Writes the response to a NodeStatus request. */

@@ -11,7 +11,12 @@
  * A node that sends requests, such as a follower to its leader, uses {@link io.tidemark.common.wire.RequestEncoder} and
  * {@link io.tidemark.common.wire.ResponseDecoder}.
  *
- * <p><b>Threads.</b> Encoders, decoders, the framer and the limits have no mutable state and are safe on any thread. A
+ * <p><b>Frequent messages.</b> A follower's fetch, and the responses to Fetch and Produce, are written by a
+ * {@link io.tidemark.common.wire.PlainFormat} if they have none of the rare fields. The messages of a round of replication
+ * are also read that way, and their objects are used again ({@link io.tidemark.common.wire.MessagePool}). They remain
+ * Kafka's classes, so no other code has a second path for them.
+ *
+ * <p><b>Threads.</b> Encoders, the framer, the limits and decoders without a pool are immutable and safe on any thread. A
  * {@link io.tidemark.common.wire.ByteBufReadable}, a {@link io.tidemark.common.wire.ByteBufWritable} and an
  * {@link io.tidemark.common.wire.OutgoingFrame} belong to the thread that created them, which is the shard of the
  * connection.

@@ -49,7 +49,8 @@ final class ResponseErrors {
             }
             case FetchResponseData fetch -> {
                 count(fetch.errorCode(), counts);
-                for (FetchableTopicResponse topic : fetch.responses()) {
+                for (int t = 0; t < fetch.responses().size(); t++) {
+                    FetchableTopicResponse topic = fetch.responses().get(t);
                     for (int i = 0; i < topic.partitions().size(); i++)
                         count(topic.partitions().get(i).errorCode(), counts);
                 }

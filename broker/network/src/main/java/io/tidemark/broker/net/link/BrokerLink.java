@@ -27,6 +27,8 @@ import io.tidemark.common.system.OutOfMemory;
 import io.tidemark.common.wire.MalformedFrame;
 import io.tidemark.common.wire.NodeStatusBody;
 import io.tidemark.common.wire.OutgoingFrame;
+import io.tidemark.common.wire.PooledFetchRequest;
+import io.tidemark.common.wire.PooledResponseDecoder;
 import io.tidemark.common.wire.RequestEncoder;
 import io.tidemark.common.wire.ResponseDecoder;
 import io.tidemark.common.wire.SendPart;
@@ -77,7 +79,15 @@ public final class BrokerLink implements RequestLink {
     }
 
     /** A request without a response yet. */
-    private record Pending(int correlationId, Consumer<ByteBuf> response) {}
+    private sealed interface Pending {
+        int correlationId();
+
+        record Relayed(int correlationId, Consumer<ByteBuf> response) implements Pending {}
+
+        /** @param isPooled whether it was a {@link PooledFetchRequest} */
+        record Sent(int correlationId, short key, short version, boolean isPooled,
+                Consumer<ApiMessage> response) implements Pending {}
+    }
 
     private final EventLoopShard shard;
     private final LinkSecurity security;
@@ -87,6 +97,7 @@ public final class BrokerLink implements RequestLink {
     private final @Nullable LinkLogin login;
     private final FrameReceiver receiver = FrameReceiver.ofResponses(PooledByteBufAllocator.DEFAULT);
     private final RequestEncoder encoder = new RequestEncoder(PooledByteBufAllocator.DEFAULT);
+    private final PooledResponseDecoder fetchResponses = new PooledResponseDecoder(WireLimits.RESPONSES);
     private final Deque<Pending> pending = new ArrayDeque<>();
 
     /** The requests that wait until the node has logged in again. */
@@ -208,7 +219,10 @@ public final class BrokerLink implements RequestLink {
 
     @Override
     public void send(short version, ApiMessage request, Consumer<ApiMessage> response) {
-        whenLoggedIn(() -> request(version, request, response));
+        if (mustWaitForLogin())
+            delayed.add(() -> request(version, request, response));
+        else
+            request(version, request, response);
     }
 
     /**
@@ -218,21 +232,22 @@ public final class BrokerLink implements RequestLink {
      * @param response is called with a frame without its size, which is valid only during the call
      */
     public void relay(ByteBuffer request, Consumer<ByteBuf> response) {
-        whenLoggedIn(() -> {
-            pending.add(new Pending(request.getInt(CORRELATION_ID_INDEX), response));
-            Channel open = Objects.requireNonNull(channel);
-            write(open, List.of(new SendPart.Bytes(Unpooled.wrappedBuffer(request))));
-        });
+        if (mustWaitForLogin())
+            delayed.add(() -> relayNow(request, response));
+        else
+            relayNow(request, response);
     }
 
-    private void whenLoggedIn(Runnable send) {
+    private boolean mustWaitForLogin() {
         shard.requireOwner(this);
         if (!canSend())
             throw new IllegalStateException(this + " is not ready for a request");
-        if (login != null && login.isRunning())
-            delayed.add(send);
-        else
-            send.run();
+        return login != null && login.isRunning();
+    }
+
+    private void relayNow(ByteBuffer request, Consumer<ByteBuf> response) {
+        pending.add(new Pending.Relayed(request.getInt(CORRELATION_ID_INDEX), response));
+        write(Objects.requireNonNull(channel), List.of(new SendPart.Bytes(Unpooled.wrappedBuffer(request))));
     }
 
     private void request(short version, ApiMessage request, Consumer<ApiMessage> response) {
@@ -240,19 +255,19 @@ public final class BrokerLink implements RequestLink {
         if (open == null || isClosed)
             return;
         int correlationId = ++lastCorrelationId;
-        short key = request.apiKey();
-        pending.add(new Pending(correlationId,
-                answer -> response.accept(key == NodeStatusApi.KEY ? NodeStatusBody.decodeResponse(answer)
-                        : DECODER.decode(ApiKeys.forId(key), version, answer).body())));
+        pending.add(new Pending.Sent(correlationId, request.apiKey(), version,
+                request instanceof PooledFetchRequest, response));
         OutgoingFrame frame = encoder.encode(version, correlationId, clientId, request);
+        if (request instanceof PooledFetchRequest pooled)
+            pooled.recycle();
         write(open, frame.parts());
     }
 
     private void write(Channel open, List<SendPart> parts) {
         isWriting = true;
         try {
-            for (SendPart part : parts)
-                open.write(((SendPart.Bytes) part).buffer(), open.voidPromise());
+            for (int i = 0; i < parts.size(); i++)
+                open.write(((SendPart.Bytes) parts.get(i)).buffer(), open.voidPromise());
             open.flush();
         } finally {
             isWriting = false;
@@ -409,10 +424,23 @@ public final class BrokerLink implements RequestLink {
                     fail("unexpected response");
                     return;
                 }
-                request.response().accept(frame);
+                switch (request) {
+                    case Pending.Relayed relayed -> relayed.response().accept(frame);
+                    case Pending.Sent sent -> deliver(sent, frame);
+                }
             } finally {
                 shard.execute(frame::release);
             }
+        }
+
+        private void deliver(Pending.Sent request, ByteBuf frame) {
+            if (request.isPooled())
+                fetchResponses.deliver(request.version(), frame, request.response());
+            else if (request.key() == NodeStatusApi.KEY)
+                request.response().accept(NodeStatusBody.decodeResponse(frame));
+            else
+                request.response()
+                        .accept(DECODER.decode(ApiKeys.forId(request.key()), request.version(), frame).body());
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.tidemark.broker.net.link;
 
+import io.tidemark.common.wire.PooledFetchRequest;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -17,6 +18,8 @@ public interface RequestLink {
     /**
      * Sends a request; {@link #canSend} must be true. If the connection turns out to be broken, it closes in a later task.
      *
+     * @param request if it is a {@link PooledFetchRequest}, the link takes it over, and of its response only the records
+     *     outlast the call
      * @param response is called with the response, unless the connection closes first. Records in the response are
      *     valid until the tasks have run that this call submits to the shard
      */

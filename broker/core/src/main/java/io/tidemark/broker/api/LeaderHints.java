@@ -3,6 +3,7 @@ package io.tidemark.broker.api;
 import io.tidemark.common.metadata.image.BrokerImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.record.Listener;
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -21,7 +22,7 @@ public final class LeaderHints {
     public record Endpoint(int nodeId, Listener address, String rack) {}
 
     private final ClusterView view;
-    private final Map<Integer, Endpoint> endpoints = new TreeMap<>();
+    private Map<Integer, Endpoint> endpoints = Collections.emptyMap();
 
     public LeaderHints(ClusterView view) {
         this.view = view;
@@ -30,9 +31,12 @@ public final class LeaderHints {
     /** Adds the address of the partition's leader. */
     public void add(PartitionImage partition) {
         BrokerImage leader = view.image().brokers().broker(partition.leader());
-        if (leader != null)
-            view.endpoint(leader.id()).ifPresent(address -> endpoints.put(leader.id(),
-                    new Endpoint(leader.id(), address, leader.rack().orElse(""))));
+        if (leader == null)
+            return;
+        if (endpoints.isEmpty())
+            endpoints = new TreeMap<>();
+        view.endpoint(leader.id()).ifPresent(address -> endpoints.put(leader.id(),
+                new Endpoint(leader.id(), address, leader.rack().orElse(""))));
     }
 
     /** Returns the addresses of all leaders that were added, in the order of their ids. */

@@ -1,10 +1,12 @@
 package io.tidemark.broker.fetch;
 
 import io.tidemark.broker.net.ClientConnection;
+import io.tidemark.common.wire.MessagePool;
+import io.tidemark.common.wire.PooledFetchResponse;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,8 +69,9 @@ public final class ConnectionFetches {
 
     private final ClientConnection connection;
     private final FetchSessionSlots slots;
-    private final Map<Integer, RegisteredSession> sessions = new HashMap<>();
+    private final List<RegisteredSession> sessions = new ArrayList<>(1);
     private final Deque<Task> tasks = new ArrayDeque<>();
+    private final MessagePool<PooledFetchResponse> responses = PooledFetchResponse.newPool();
 
     /** How many of the queued fetches must not wait for records. */
     private int hurried;
@@ -122,11 +125,20 @@ public final class ConnectionFetches {
             first.forceComplete();
     }
 
+    /** Returns an empty response, which the connection recycles when it has written it. */
+    public PooledFetchResponse newResponse() {
+        return responses.take();
+    }
+
     // ---- sessions
 
     /** Returns the session with this id, or null if this connection has none. */
     public @Nullable RegisteredSession find(int id) {
-        return sessions.get(id);
+        for (int i = 0; i < sessions.size(); i++) {
+            if (sessions.get(i).id == id)
+                return sessions.get(i);
+        }
+        return null;
     }
 
     /** Registers a session under a new id; returns null if this connection or this broker has too many. */
@@ -135,23 +147,24 @@ public final class ConnectionFetches {
             return null;
         RegisteredSession registeredSession = new RegisteredSession(slots.nextId(), usesIds, isOfFollower,
                 session);
-        sessions.put(registeredSession.id(), registeredSession);
+        sessions.add(registeredSession);
         return registeredSession;
     }
 
     /** Ends the session with this id, if there is one. */
     public void end(int id) {
-        RegisteredSession ended = sessions.remove(id);
+        RegisteredSession ended = find(id);
         if (ended == null)
             return;
+        sessions.remove(ended);
         slots.release(ended.isOfFollower);
         ended.session().close();
     }
 
     /** Ends all sessions and drops all fetches, because the connection is closed. */
     void close() {
-        for (Integer id : sessions.keySet().toArray(new Integer[0]))
-            end(id);
+        while (!sessions.isEmpty())
+            end(sessions.getLast().id);
         for (Task task = tasks.poll(); task != null; task = tasks.poll())
             task.abandon();
     }

@@ -3,6 +3,7 @@ package io.tidemark.broker.fetch;
 import io.tidemark.broker.net.ClientConnection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * The fetch state of all connections that have sent a Fetch. Safe on any thread; each entry is owned by its
@@ -10,15 +11,15 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class FetchConnections {
     private final Map<ClientConnection, ConnectionFetches> byConnection = new ConcurrentHashMap<>();
-    private final FetchSessionSlots slots;
+    private final Function<ClientConnection, ConnectionFetches> create;
 
     public FetchConnections(FetchSessionSlots slots) {
-        this.slots = slots;
+        create = connection -> new ConnectionFetches(connection, slots);
     }
 
     /** Returns the state of an open connection. Called on its shard. */
     public ConnectionFetches of(ClientConnection connection) {
-        return byConnection.computeIfAbsent(connection, each -> new ConnectionFetches(each, slots));
+        return byConnection.computeIfAbsent(connection, create);
     }
 
     /** Called when a request other than a fetch has arrived. Called on the connection's shard. */

@@ -1,6 +1,7 @@
 package io.tidemark.broker.fetch;
 
 import io.tidemark.broker.fetch.TopicResolver.Resolved;
+import io.tidemark.broker.net.ClientConnection;
 import io.tidemark.broker.replica.ReplicaHost;
 import io.tidemark.broker.replica.ShardReplicas;
 import io.tidemark.common.budget.MemoryAccount;
@@ -15,16 +16,12 @@ import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.PartitionFetch;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.apache.kafka.common.TopicIdPartition;
@@ -44,6 +41,10 @@ public final class FetchSession {
     /** A follower gets this much whatever it has asked for, so that each shard can add a batch of the default size. */
     private static final int MIN_FOLLOWER_LIMIT_BYTES = 24 << 20;
 
+    /** A list that has had more changes is not kept, since the session's budget does not count it. */
+    private static final int MAX_KEPT_CHANGES = 64;
+    private static final FetchParams NO_LIMITS = new FetchParams(0, 0, 0);
+
     /**
      * The result for one partition.
      *
@@ -57,18 +58,55 @@ public final class FetchSession {
         }
     }
 
-    /** The part of the session on one shard. Only that shard may access {@code shardFetchSession}. */
-    private static final class ShardPart {
+    /**
+     * The part of the session on one shard. Only that shard may access {@code shardFetchSession}. It also has
+     * {@code changes} and {@code limits} from the start of a fetch until the part has answered.
+     */
+    private final class ShardPart {
         private final ShardReplicas on;
         private final ShardFetchSession shardFetchSession;
+        private final Runnable fetchThere = this::fetchThere;
+        private final Consumer<List<PartitionResult>> onFound = this::onFound;
+        private final Runnable completeThere;
         private List<Runnable> changes = new ArrayList<>();
+        private FetchParams limits = NO_LIMITS;
 
         /** The number of partitions after {@code changes} are applied. */
         private int size;
 
+        /** The fetch that waits for its answer. */
+        private @Nullable FetchRound awaitedBy;
+
         ShardPart(ShardReplicas on) {
             this.on = on;
             shardFetchSession = new ShardFetchSession(on.shard(), new HostedPartitions(on));
+            completeThere = shardFetchSession::completeNow;
+        }
+
+        void fetch(FetchParams params) {
+            limits = params;
+            onShardOf(this, fetchThere);
+        }
+
+        private void fetchThere() {
+            changes.forEach(Runnable::run);
+            if (changes.size() > MAX_KEPT_CHANGES)
+                changes = new ArrayList<>();
+            changes.clear();
+            shardFetchSession.fetch(limits, onFound);
+        }
+
+        private void onFound(List<PartitionResult> found) {
+            if (shard.inShard())
+                answer(found);
+            else
+                run(shard, () -> answer(found));
+        }
+
+        private void answer(List<PartitionResult> found) {
+            FetchRound round = Objects.requireNonNull(awaitedBy);
+            awaitedBy = null;
+            round.answered(found);
         }
     }
 
@@ -85,7 +123,7 @@ public final class FetchSession {
     private final Map<FetchKey, PartitionFetch> unresolved = new LinkedHashMap<>();
     /** In the order in which the client has sent its positions, so those that last got records are at the end. */
     private final SequencedMap<FetchKey, PartitionFetch> wanted = new LinkedHashMap<>();
-    private final Map<ShardReplicas, ShardPart> parts = new LinkedHashMap<>();
+    private final List<ShardPart> parts = new ArrayList<>(1);
     private final MemoryAccount memory;
     private long bytes = SESSION_BYTES;
     private @Nullable FetchRound current;
@@ -115,7 +153,7 @@ public final class FetchSession {
 
     private void put(FetchKey key, TopicIdPartition partition, PartitionFetch fetch) {
         unresolved.remove(key);
-        ShardPart part = parts.computeIfAbsent(replicas.of(partition.topicPartition()), ShardPart::new);
+        ShardPart part = partOn(replicas.of(partition.topicPartition()));
         ResolvedPartition now = new ResolvedPartition(partition, part);
         if (!now.equals(resolved.get(key))) {
             take(key);
@@ -124,6 +162,15 @@ public final class FetchSession {
             keys.put(partition, key);
         }
         part.changes.add(() -> part.shardFetchSession.put(partition, fetch));
+    }
+
+    private ShardPart partOn(ShardReplicas on) {
+        for (int i = 0; i < parts.size(); i++) {
+            if (parts.get(i).on.equals(on))
+                return parts.get(i);
+        }
+        parts.add(new ShardPart(on));
+        return parts.getLast();
     }
 
     /** Removes a partition. */
@@ -161,11 +208,11 @@ public final class FetchSession {
         return keys.keySet().stream().anyMatch(replicas::isHandedOver);
     }
 
-    /** Visits the shards that have a part in each fetch. */
-    public void forEachShard(Consumer<Shard> visitor) {
-        for (ShardPart part : parts.values()) {
-            if (part.size > 0)
-                visitor.accept(part.on.shard());
+    /** Tells a connection which shards have a part in each fetch. */
+    public void noteShardsOn(ClientConnection connection) {
+        for (int i = 0; i < parts.size(); i++) {
+            if (parts.get(i).size > 0)
+                connection.uses(parts.get(i).on.shard());
         }
     }
 
@@ -174,7 +221,7 @@ public final class FetchSession {
     ToIntFunction<FetchKey> outliers() {
         if (parts.size() <= 1)
             return null;
-        ShardPart largest = Collections.max(parts.values(), Comparator.comparingInt(part -> part.size));
+        ShardPart largest = largestPart();
         if (largest.size == resolved.size())
             return null;
         return key -> resolved.get(key) instanceof ResolvedPartition(TopicIdPartition id, ShardPart part)
@@ -182,14 +229,26 @@ public final class FetchSession {
                         : ShardHints.NONE;
     }
 
+    private ShardPart largestPart() {
+        ShardPart largest = parts.getFirst();
+        for (int i = 1; i < parts.size(); i++) {
+            if (parts.get(i).size > largest.size)
+                largest = parts.get(i);
+        }
+        return largest;
+    }
+
     // ---- fetches
 
-    /** A fetch in progress over all shards. */
+    /**
+     * A fetch in progress over all shards. A part on the session's own shard may answer during any call to it, and the
+     * last answer may begin the next fetch. So each step asks whether a part still belongs to this one.
+     */
     private final class FetchRound {
         private final Consumer<List<SessionResult>> done;
-        private final List<SessionResult> answers = new ArrayList<>();
-        private final Set<ShardPart> waiting = new LinkedHashSet<>();
+        private final List<SessionResult> answers = new ArrayList<>(0);
         private final FetchParams fetchParams;
+        private int awaitedParts;
         private boolean isForced;
 
         FetchRound(FetchParams fetchParams, Consumer<List<SessionResult>> done) {
@@ -198,39 +257,34 @@ public final class FetchSession {
         }
 
         void begin() {
-            List<ShardPart> asked = new ArrayList<>(parts.size());
-            for (ShardPart part : parts.values()) {
-                if (part.size > 0)
-                    asked.add(part);
-                else
-                    applyChanges(part);
+            for (int i = 0; i < parts.size(); i++) {
+                if (parts.get(i).size > 0) {
+                    parts.get(i).awaitedBy = this;
+                    awaitedParts++;
+                } else
+                    applyChanges(parts.get(i));
             }
-            waiting.addAll(asked);
-            if (asked.isEmpty())
+            FetchParams each = fetchParams.splitOver(awaitedParts);
+            if (awaitedParts == 0)
                 finish();
-            FetchParams each = fetchParams.splitOver(asked.size());
-            for (ShardPart part : asked)
-                send(part, isForced ? each.withoutWait() : each);
+            for (int i = 0; i < parts.size(); i++) {
+                if (awaits(parts.get(i)))
+                    parts.get(i).fetch(isForced ? each.withoutWait() : each);
+            }
         }
 
-        private void send(ShardPart part, FetchParams limits) {
-            List<Runnable> changes = part.changes;
-            part.changes = new ArrayList<>();
-            onShardOf(part, () -> {
-                changes.forEach(Runnable::run);
-                part.shardFetchSession.fetch(limits, found -> onOwnShard(() -> answered(part, found)));
-            });
+        private boolean awaits(ShardPart part) {
+            return !isClosed && equals(part.awaitedBy);
         }
 
-        private void answered(ShardPart part, List<PartitionResult> found) {
+        private void answered(List<PartitionResult> found) {
             if (isClosed) {
                 found.forEach(each -> each.data().release());
                 return;
             }
-            waiting.remove(part);
-            for (PartitionResult each : found)
-                add(each);
-            if (waiting.isEmpty())
+            for (int i = 0; i < found.size(); i++)
+                add(found.get(i));
+            if (--awaitedParts == 0)
                 finish();
             else
                 forceComplete();
@@ -257,16 +311,24 @@ public final class FetchSession {
             if (isForced)
                 return;
             isForced = true;
-            for (ShardPart part : List.copyOf(waiting))
-                onShardOf(part, part.shardFetchSession::completeNow);
+            for (int i = 0; i < parts.size(); i++) {
+                if (awaits(parts.get(i)))
+                    onShardOf(parts.get(i), parts.get(i).completeThere);
+            }
         }
 
         private void finish() {
             current = null;
-            if (parts.size() > 1 && answers.stream().mapToLong(each -> each.partition().bytes())
-                    .sum() > fetchParams.maxBytes())
+            if (parts.size() > 1 && bytesOfAnswers() > fetchParams.maxBytes())
                 withholdExcess();
             done.accept(answers);
+        }
+
+        private long bytesOfAnswers() {
+            long sum = 0;
+            for (int i = 0; i < answers.size(); i++)
+                sum += answers.get(i).partition().bytes();
+            return sum;
         }
 
         /**
@@ -327,7 +389,8 @@ public final class FetchSession {
         memory.set(bytes);
         List<SessionResult> failed = resolveAgain();
         FetchRound begun = new FetchRound(failed.isEmpty() ? fetchParams : fetchParams.withoutWait(), done);
-        begun.answers.addAll(failed);
+        if (!failed.isEmpty())
+            begun.answers.addAll(failed);
         current = begun;
         begun.begin();
     }
@@ -359,7 +422,7 @@ public final class FetchSession {
         isClosed = true;
         memory.close();
         current = null;
-        for (ShardPart part : parts.values())
+        for (ShardPart part : parts)
             onShardOf(part, part.shardFetchSession::close);
     }
 
@@ -367,17 +430,14 @@ public final class FetchSession {
 
     private static void applyChanges(ShardPart part) {
         List<Runnable> changes = part.changes;
+        if (changes.isEmpty())
+            return;
         part.changes = new ArrayList<>();
-        if (!changes.isEmpty())
-            onShardOf(part, () -> changes.forEach(Runnable::run));
+        onShardOf(part, () -> changes.forEach(Runnable::run));
     }
 
     private static void onShardOf(ShardPart part, Runnable task) {
         run(part.on.shard(), task);
-    }
-
-    private void onOwnShard(Runnable task) {
-        run(shard, task);
     }
 
     /** Runs a task on a shard, at once if this is the current one. A shard rejects tasks only while the node stops. */

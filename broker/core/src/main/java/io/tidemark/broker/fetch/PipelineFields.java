@@ -2,11 +2,11 @@ package io.tidemark.broker.fetch;
 
 import io.tidemark.broker.fetch.FetchSession.SessionResult;
 import io.tidemark.replication.fetch.ShardFetchSession;
-import java.nio.ByteBuffer;
-import java.nio.LongBuffer;
-import java.util.HashMap;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Message;
@@ -24,7 +24,14 @@ public final class PipelineFields {
     /** The number of the tagged field, far from those that Kafka may use. */
     private static final int TAG = 10_000;
 
-    private static final byte[] EMPTY = {};
+    private static final RawTaggedField EMPTY = new RawTaggedField(TAG, new byte[0]);
+
+    /** The field of a request for each number of fetches in flight. */
+    private static final List<RawTaggedField> IN_FLIGHT = IntStream.rangeClosed(0, Byte.MAX_VALUE)
+            .mapToObj(fetches -> new RawTaggedField(TAG, new byte[] {(byte) fetches})).toList();
+
+    private static final VarHandle INT64 = MethodHandles.byteArrayViewVarHandle(long[].class,
+            ByteOrder.BIG_ENDIAN);
 
     private PipelineFields() {}
 
@@ -32,13 +39,13 @@ public final class PipelineFields {
 
     /** Marks a fetch as pipelined. */
     public static void setInFlight(FetchRequestData request, int fetches) {
-        add(request, new byte[] {(byte) fetches});
+        request.unknownTaggedFields().add(IN_FLIGHT.get(fetches));
     }
 
-    /** Returns the offsets in the response to a pipelined fetch. */
-    public static LongBuffer offsets(FetchResponseData response) {
+    /** Returns the offset of a partition by its place in the response to a pipelined fetch, or -1 if it has none. */
+    public static long offset(FetchResponseData response, int place) {
         byte[] data = find(response);
-        return ByteBuffer.wrap(data == null ? EMPTY : data).asLongBuffer();
+        return data == null || place >= data.length / Long.BYTES ? -1 : (long) INT64.get(data, place * Long.BYTES);
     }
 
     // ---- the leader
@@ -49,40 +56,35 @@ public final class PipelineFields {
         return data == null || data.length == 0 ? 0 : Math.clamp(data[0], 1, ShardFetchSession.MAX_IN_FLIGHT);
     }
 
-    /** Adds the field to a response if its request has it, and returns the response. */
+    /**
+     * Adds the field to a response if its request has it, and returns the response.
+     *
+     * @param results those of the response's partitions, in the same order
+     */
     public static FetchResponseData answer(FetchRequestData request, FetchResponseData response,
             List<SessionResult> results) {
         byte[] data = ofFollower(request);
         if (data != null)
-            add(response, data.length == 0 ? EMPTY : encodeOffsets(response, results));
+            response.unknownTaggedFields().add(data.length == 0 || results.isEmpty() ? EMPTY : offsets(results));
         return response;
     }
 
-    private static byte[] encodeOffsets(FetchResponseData response, List<SessionResult> results) {
-        Map<FetchKey, Long> offsets = HashMap.newHashMap(results.size());
-        results.forEach(each -> offsets.put(each.key(), each.offset()));
-        ByteBuffer data = ByteBuffer.allocate(Long.BYTES * results.size());
-        for (FetchResponseData.FetchableTopicResponse topic : response.responses()) {
-            for (FetchResponseData.PartitionData each : topic.partitions()) {
-                FetchKey key = new FetchKey(topic.topicId(), "", each.partitionIndex());
-                data.putLong(offsets.getOrDefault(key, -1L));
-            }
-        }
-        return data.array();
+    private static RawTaggedField offsets(List<SessionResult> results) {
+        byte[] data = new byte[Long.BYTES * results.size()];
+        for (int i = 0; i < results.size(); i++)
+            INT64.set(data, i * Long.BYTES, results.get(i).offset());
+        return new RawTaggedField(TAG, data);
     }
 
     private static byte @Nullable [] ofFollower(FetchRequestData request) {
         return request.replicaState().replicaId() < 0 ? null : find(request);
     }
 
-    private static void add(Message message, byte[] data) {
-        message.unknownTaggedFields().add(new RawTaggedField(TAG, data));
-    }
-
     private static byte @Nullable [] find(Message message) {
-        for (RawTaggedField each : message.unknownTaggedFields()) {
-            if (each.tag() == TAG)
-                return each.data();
+        List<RawTaggedField> fields = message.unknownTaggedFields();
+        for (int i = 0; i < fields.size(); i++) {
+            if (fields.get(i).tag() == TAG)
+                return fields.get(i).data();
         }
         return null;
     }

@@ -49,7 +49,8 @@ public final class ShardHints {
 
     /** Returns the leader's shard for a partition, or {@link #NONE}. */
     public static int of(FetchResponseData.PartitionData partition) {
-        for (RawTaggedField each : partition.unknownTaggedFields()) {
+        for (int i = 0; i < partition.unknownTaggedFields().size(); i++) {
+            RawTaggedField each = partition.unknownTaggedFields().get(i);
             if (each.tag() == TAG && each.size() == Integer.BYTES)
                 return ByteBuffer.wrap(each.data()).getInt();
         }

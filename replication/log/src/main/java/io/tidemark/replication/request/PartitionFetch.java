@@ -34,7 +34,9 @@ public record PartitionFetch(FetchReader reader, long fetchOffset, int leaderEpo
         return new PartitionFetch(reader, fetchOffset, leaderEpoch, NO_EPOCH, maxBytes, sendOffset);
     }
 
-    public PartitionFetch withMaxBytes(int bytes) {
-        return new PartitionFetch(reader, fetchOffset, leaderEpoch, lastFetchedEpoch, bytes, sendOffset);
+    /** Returns the same position with another limit and send offset. */
+    public PartitionFetch with(int newMaxBytes, long newSendOffset) {
+        return newMaxBytes == maxBytes && newSendOffset == sendOffset ? this
+                : new PartitionFetch(reader, fetchOffset, leaderEpoch, lastFetchedEpoch, newMaxBytes, newSendOffset);
     }
 }

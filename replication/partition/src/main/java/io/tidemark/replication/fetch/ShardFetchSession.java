@@ -66,10 +66,6 @@ public final class ShardFetchSession {
             return new FetchParams(minBytes, maxBytes, 0, 0, false, inFlight);
         }
 
-        public FetchParams withInFlight(int fetches) {
-            return new FetchParams(minBytes, maxBytes, maxWaitMs, offsetUpdateWaitMs, waitsForDisk, fetches);
-        }
-
         /** Returns the limits for each of several shards. */
         public FetchParams splitOver(int shards) {
             return shards < 2 ? this
@@ -176,9 +172,7 @@ public final class ShardFetchSession {
         }
 
         private FetchedPartition readFrom(Partition here, int limit) {
-            PartitionFetch limited = limit == fetch.maxBytes() ? fetch : fetch.withMaxBytes(limit);
-            if (isPipelined())
-                limited = limited.withSendOffset(sendOffset);
+            PartitionFetch limited = fetch.with(limit, isPipelined() ? sendOffset : fetch.sendOffset());
             return isNewPosition ? here.fetch(limited, foundBytes == 0)
                     : here.fetchAgain(limited, foundBytes == 0);
         }
@@ -282,6 +276,8 @@ public final class ShardFetchSession {
     private final ArrayDeque<SessionPartition> queue = new ArrayDeque<>();
     private final List<SessionPartition> read = new ArrayList<>();
     private final ResponseSizes responseSizes = new ResponseSizes();
+    private final Runnable check = this::check;
+    private final Runnable completeNow = this::completeNow;
     private FetchParams limits = new FetchParams(0, 0, 0);
     private @Nullable Consumer<List<PartitionResult>> pending;
     private Shard.@Nullable Timer timer;
@@ -303,7 +299,11 @@ public final class ShardFetchSession {
     /** Adds a partition, or updates the client's position in it. */
     public void put(TopicIdPartition id, PartitionFetch fetch) {
         shard.requireOwner(this);
-        SessionPartition partition = partitions.computeIfAbsent(id, _ -> new SessionPartition(id, fetch));
+        SessionPartition partition = partitions.get(id);
+        if (partition == null) {
+            partition = new SessionPartition(id, fetch);
+            partitions.put(id, partition);
+        }
         partition.updatePosition(fetch);
         enqueue(partition);
     }
@@ -340,7 +340,7 @@ public final class ShardFetchSession {
             answer();
             return;
         }
-        timer = shard.schedule(limits.maxWaitMs > 0 ? limits.maxWaitMs : LOAD_WAIT_MS, this::completeNow);
+        timer = shard.schedule(limits.maxWaitMs > 0 ? limits.maxWaitMs : LOAD_WAIT_MS, completeNow);
         scheduleOffsetUpdate();
     }
 
@@ -354,7 +354,7 @@ public final class ShardFetchSession {
     private void scheduleOffsetUpdate() {
         if (pending != null && hasOffsetUpdate && offsetUpdateTimer == null
                 && limits.offsetUpdateWaitMs < limits.maxWaitMs)
-            offsetUpdateTimer = shard.schedule(limits.offsetUpdateWaitMs, this::completeNow);
+            offsetUpdateTimer = shard.schedule(limits.offsetUpdateWaitMs, completeNow);
     }
 
     /** A follower's read can commit writes. Their responses may evict its connection, which closes this session. */
@@ -378,13 +378,11 @@ public final class ShardFetchSession {
         if (isCheckScheduled || pending == null)
             return;
         isCheckScheduled = true;
-        shard.execute(() -> {
-            isCheckScheduled = false;
-            check();
-        });
+        shard.execute(check);
     }
 
     private void check() {
+        isCheckScheduled = false;
         if (pending == null)
             return;
         readQueued();
@@ -411,8 +409,9 @@ public final class ShardFetchSession {
         if (isAnyPassedOver)
             moveServedToBack();
         responseSizes.add(foundBytes);
-        List<PartitionResult> answers = new ArrayList<>();
-        for (SessionPartition partition : read) {
+        List<PartitionResult> answers = new ArrayList<>(0);
+        for (int i = 0; i < read.size(); i++) {
+            SessionPartition partition = read.get(i);
             partition.isRead = false;
             PartitionResult found = partition.hasUpdate() ? partition.takeResult() : null;
             if (found != null)

@@ -95,7 +95,7 @@ class PipelinedFetchTest {
 
     private List<PartitionResult> fetch(int inFlight) {
         List<PartitionResult> results = new ArrayList<>();
-        it.run(() -> session.fetch(new FetchParams(1, 1 << 20, 0).withInFlight(inFlight), results::addAll));
+        it.run(() -> session.fetch(new FetchParams(1, 1 << 20, 0, 0, true, inFlight), results::addAll));
         results.forEach(each -> each.data().release());
         return results;
     }

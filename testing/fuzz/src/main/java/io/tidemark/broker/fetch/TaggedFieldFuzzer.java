@@ -8,6 +8,7 @@ import io.tidemark.controller.call.StallReport;
 import io.tidemark.replication.fetch.ShardFetchSession;
 import io.tidemark.testing.fuzz.FuzzInput;
 import io.tidemark.testing.fuzz.FuzzTarget;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
@@ -47,8 +48,12 @@ public final class TaggedFieldFuzzer implements FuzzTarget {
     }
 
     private static boolean isPipelining(RawTaggedField field) {
-        assertThat(PipelineFields.offsets(with(field, new FetchResponseData())).remaining())
-                .isIn(0, field.size() / Long.BYTES);
+        FetchResponseData response = with(field, new FetchResponseData());
+        int offsets = field.size() / Long.BYTES;
+        for (int i = 0; i < offsets; i++)
+            assertThat(PipelineFields.offset(response, i))
+                    .isIn(-1L, ByteBuffer.wrap(field.data()).getLong(i * Long.BYTES));
+        assertThat(PipelineFields.offset(response, offsets)).isEqualTo(-1);
         FetchRequestData fetch = with(field, new FetchRequestData());
         assertThat(PipelineFields.inFlight(fetch)).isZero();
         fetch.replicaState().setReplicaId(1);

@@ -11,6 +11,7 @@ import io.tidemark.broker.fetch.ConnectionFetches.RegisteredSession;
 import io.tidemark.broker.fetch.FetchConnections;
 import io.tidemark.broker.fetch.FetchKey;
 import io.tidemark.broker.fetch.FetchSession;
+import io.tidemark.broker.fetch.FetchSession.SessionResult;
 import io.tidemark.broker.fetch.FetchSessionFactory;
 import io.tidemark.broker.fetch.PipelineFields;
 import io.tidemark.broker.fetch.ShardHints;
@@ -25,6 +26,7 @@ import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.PartitionFetch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -51,7 +53,6 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
     private static final short FIRST_WITH_REPLICA_STATE = 15;
     private static final byte READ_UNCOMMITTED = 0;
     private static final byte READ_COMMITTED = 1;
-    private static final long NO_OFFSET = -1;
 
     /** Longer rack names are ignored, since a session keeps its consumer's rack in memory. */
     private static final int MAX_RACK_CHARS = 255;
@@ -136,14 +137,14 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
     }
 
     /** One request, from its turn on its connection to its response. */
-    private final class FetchTask implements ConnectionFetches.Task {
+    private final class FetchTask implements ConnectionFetches.Task, Consumer<List<SessionResult>> {
         private final ConnectionFetches fetches;
         private final ApiRequest<FetchRequestData> request;
         private final FetchRequestData body;
         private final Responder<FetchResponseData> responder;
         private final ConsumerLocation location;
         private @Nullable FetchSession session;
-        private boolean isSessionless;
+        private int sessionId = FetchMetadata.INVALID_SESSION_ID;
         private boolean isAnswered;
         private boolean hasPermit;
         private Shard.@Nullable Timer poll;
@@ -177,13 +178,13 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
         }
 
         private void refuse(Errors error) {
-            List<FetchSession.SessionResult> answers = new ArrayList<>();
+            List<SessionResult> answers = new ArrayList<>();
             for (FetchTopic topic : body.topics()) {
                 for (FetchPartition each : topic.partitions())
-                    answers.add(FetchSession.SessionResult.failed(
+                    answers.add(SessionResult.failed(
                             key(topic.topicId(), topic.topic(), each.partition()), error));
             }
-            respond(FetchMetadata.INVALID_SESSION_ID, answers);
+            respond(answers);
         }
 
         private void beginFull(boolean wantsSession) {
@@ -203,7 +204,6 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             RegisteredSession registeredSession = wantsSession && !started.isEmpty()
                     ? fetches.register(started, usesIds(), replicaId(request) >= 0)
                     : null;
-            isSessionless = registeredSession == null;
             fetch(started,
                     registeredSession == null ? FetchMetadata.INVALID_SESSION_ID : registeredSession.id(),
                     body.maxWaitMs());
@@ -229,7 +229,6 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             hasPermit = true;
             FetchSession once = factory.create(request.connection().shard());
             putAll(once);
-            isSessionless = true;
             fetch(once, FetchMetadata.INVALID_SESSION_ID, 0);
         }
 
@@ -248,7 +247,8 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
                 complete(new FetchResponseData().setErrorCode(error.code()));
                 return;
             }
-            for (ForgottenTopic topic : body.forgottenTopicsData()) {
+            for (int t = 0; t < body.forgottenTopicsData().size(); t++) {
+                ForgottenTopic topic = body.forgottenTopicsData().get(t);
                 for (int partition : topic.partitions())
                     existing.session().drop(key(topic.topicId(), topic.topic(), partition));
             }
@@ -281,15 +281,14 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
         }
 
         private void putAll(FetchSession into) {
-            for (FetchTopic topic : body.topics()) {
-                for (FetchPartition each : topic.partitions())
+            for (int t = 0; t < body.topics().size(); t++) {
+                FetchTopic topic = body.topics().get(t);
+                for (int p = 0; p < topic.partitions().size(); p++) {
+                    FetchPartition each = topic.partitions().get(p);
                     into.put(key(topic.topicId(), topic.topic(), each.partition()),
-                            new PartitionFetch(
-                                    reader(each.logStartOffset(), each.highWatermark(),
-                                            each.partitionMaxBytes() != FetchReader.Follower.NO_ROOM),
-                                    each.fetchOffset(),
-                                    epoch(each.currentLeaderEpoch()), epoch(each.lastFetchedEpoch()),
-                                    each.partitionMaxBytes()));
+                            new PartitionFetch(reader(each), each.fetchOffset(), epoch(each.currentLeaderEpoch()),
+                                    epoch(each.lastFetchedEpoch()), each.partitionMaxBytes()));
+                }
             }
         }
 
@@ -297,38 +296,45 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
             return value < 0 ? PartitionFetch.NO_EPOCH : value;
         }
 
-        private FetchReader reader(long logStartOffset, long unverifiedOffset, boolean hasRoom) {
+        private FetchReader reader(FetchPartition partition) {
             boolean hasState = request.version() >= FIRST_WITH_REPLICA_STATE;
             int replica = replicaId(request);
             if (replica >= 0)
                 return new FetchReader.Follower(replica, hasState ? body.replicaState().replicaEpoch() : -1,
-                        logStartOffset, unverifiedOffset, hasRoom);
+                        partition.logStartOffset(), partition.highWatermark(),
+                        partition.partitionMaxBytes() != FetchReader.Follower.NO_ROOM);
             if (replica == FetchRequest.DEBUGGING_CONSUMER_ID)
                 return new FetchReader.Repair();
             return new FetchReader.Consumer(body.isolationLevel() == READ_COMMITTED,
                     request.version() < FIRST_WITH_FOLLOWERS_FOR_CONSUMERS, location, fetches.hashCode());
         }
 
-        private void fetch(FetchSession from, int sessionId, int maxWaitMs) {
+        private void fetch(FetchSession from, int id, int maxWaitMs) {
             session = from;
-            from.forEachShard(request.connection()::uses);
+            sessionId = id;
+            from.noteShardsOn(request.connection());
             int atMost = Math.min(maxBytes, Math.max(0, body.maxBytes()));
             int atLeast = Math.min(body.minBytes(), atMost);
-            FetchParams params = replicaId(request) < 0 ? new FetchParams(atLeast, atMost, maxWaitMs)
-                    : new FetchParams(atLeast, atMost, maxWaitMs,
-                            looksAtRacks ? 0 : FOLLOWER_HW_WAIT_MS)
-                            .withInFlight(PipelineFields.inFlight(body));
-            from.fetch(params, answers -> {
-                if (isSessionless)
-                    from.close();
-                respond(sessionId, answers);
-            });
+            from.fetch(replicaId(request) < 0 ? new FetchParams(atLeast, atMost, maxWaitMs)
+                    : new FetchParams(atLeast, atMost, maxWaitMs, looksAtRacks ? 0 : FOLLOWER_HW_WAIT_MS,
+                            /* waitsForDisk= */ true, PipelineFields.inFlight(body)),
+                    this);
         }
 
-        private void respond(int sessionId, List<FetchSession.SessionResult> answers) {
+        /** Takes the result of {@link #fetch}. */
+        @Override
+        public void accept(List<SessionResult> answers) {
+            if (session != null && sessionId == FetchMetadata.INVALID_SESSION_ID)
+                session.close();
+            respond(answers);
+        }
+
+        private void respond(List<SessionResult> answers) {
             ClusterView view = new ClusterView(images.get(), request.connection().listenerName());
+            int replica = replicaId(request);
             FetchResponseBuilder builder = new FetchResponseBuilder(view, request.version(),
-                    reader(NO_OFFSET, FetchReader.Follower.ALL_VERIFIED, true));
+                    replica >= 0 || replica == FetchRequest.DEBUGGING_CONSUMER_ID,
+                    body.isolationLevel() == READ_COMMITTED, fetches.newResponse());
             FetchResponseData response = builder.build(sessionId, answers);
             if (session != null)
                 ShardHints.addTo(response, body, session);

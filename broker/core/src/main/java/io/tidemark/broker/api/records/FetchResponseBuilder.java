@@ -7,13 +7,13 @@ import io.tidemark.broker.fetch.FetchSession.SessionResult;
 import io.tidemark.broker.net.SegmentRegion;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
+import io.tidemark.common.wire.PooledFetchResponse;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.producer.AbortedTransaction;
 import io.tidemark.replication.record.LogRegion;
-import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
@@ -33,26 +33,32 @@ final class FetchResponseBuilder {
 
     private final ClusterView view;
     private final short version;
-    private final FetchReader reader;
+    private final boolean isForBroker;
+    private final boolean isReadCommitted;
+    private final PooledFetchResponse response;
     private final LeaderHints hints;
 
-    FetchResponseBuilder(ClusterView view, short version, FetchReader reader) {
+    /** The topics of a consumer's response, once there is more than one. */
+    private @Nullable Map<FetchKey, FetchableTopicResponse> topics;
+
+    /** @param response an empty one, to be filled */
+    FetchResponseBuilder(ClusterView view, short version, boolean isForBroker, boolean isReadCommitted,
+            PooledFetchResponse response) {
         this.view = view;
         this.version = version;
-        this.reader = reader;
+        this.isForBroker = isForBroker;
+        this.isReadCommitted = isReadCommitted;
+        this.response = response;
         hints = new LeaderHints(view);
     }
 
+    /** A broker gets the partitions in the order of the answers. A consumer gets each topic once, as some clients need. */
     FetchResponseData build(int sessionId, List<SessionResult> answers) {
-        Map<FetchKey, FetchableTopicResponse> topics = new LinkedHashMap<>();
-        for (SessionResult each : answers) {
-            FetchKey key = each.key();
-            FetchableTopicResponse topic = topics.computeIfAbsent(new FetchKey(key.topicId(), key.topic(), 0),
-                    _ -> new FetchableTopicResponse().setTopic(key.topic()).setTopicId(key.topicId()));
-            topic.partitions().add(partition(key, each.partition(), each.exists()));
+        response.setSessionId(sessionId);
+        for (int i = 0; i < answers.size(); i++) {
+            SessionResult each = answers.get(i);
+            fill(response.addPartition(topicOf(each.key())), each.key(), each.partition(), each.exists());
         }
-        FetchResponseData response = new FetchResponseData().setSessionId(sessionId)
-                .setResponses(new ArrayList<>(topics.values()));
         for (LeaderHints.Endpoint each : hints.endpoints())
             response.nodeEndpoints().add(new FetchResponseData.NodeEndpoint().setNodeId(each.nodeId())
                     .setHost(each.address().getHost())
@@ -61,15 +67,31 @@ final class FetchResponseBuilder {
         return response;
     }
 
-    private PartitionData partition(FetchKey key, FetchedPartition fetched, boolean exists) {
+    private FetchableTopicResponse topicOf(FetchKey key) {
+        if (response.responses().isEmpty())
+            return addTopic(key);
+        FetchableTopicResponse last = response.responses().getLast();
+        if (last.topicId().equals(key.topicId()) && last.topic().equals(key.topic()))
+            return last;
+        if (isForBroker)
+            return addTopic(key);
+        if (topics == null)
+            topics = new HashMap<>(Map.of(new FetchKey(last.topicId(), last.topic(), 0), last));
+        return topics.computeIfAbsent(new FetchKey(key.topicId(), key.topic(), 0), this::addTopic);
+    }
+
+    private FetchableTopicResponse addTopic(FetchKey key) {
+        return response.addTopic().setTopic(key.topic()).setTopicId(key.topicId());
+    }
+
+    private void fill(PartitionData data, FetchKey key, FetchedPartition fetched, boolean exists) {
         LogRegion records = fetched.records();
-        boolean isBroker = !(reader instanceof FetchReader.Consumer);
-        PartitionData data = new PartitionData().setPartitionIndex(key.partition())
+        data.setPartitionIndex(key.partition())
                 .setErrorCode(forVersion(fetched.error()).code())
                 .setHighWatermark(fetched.highWatermark())
                 .setLastStableOffset(fetched.lastStableOffset())
                 .setLogStartOffset(
-                        fetched.error() == Errors.NONE || isBroker ? fetched.logStartOffset() : NO_OFFSET)
+                        fetched.error() == Errors.NONE || isForBroker ? fetched.logStartOffset() : NO_OFFSET)
                 .setAbortedTransactions(exists ? aborted(fetched) : List.of())
                 .setPreferredReadReplica(fetched.preferredReadReplica())
                 .setRecords(records == null ? MemoryRecords.EMPTY : new SegmentRegion(records));
@@ -80,12 +102,11 @@ final class FetchResponseBuilder {
         if (fetched.error() == Errors.NOT_LEADER_OR_FOLLOWER
                 || fetched.error() == Errors.FENCED_LEADER_EPOCH)
             addLeader(key, data);
-        return data;
     }
 
     private @Nullable List<FetchResponseData.AbortedTransaction> aborted(FetchedPartition fetched) {
-        boolean isRequested = fetched.error() == Errors.NONE && !fetched.isRedirected()
-                && reader instanceof FetchReader.Consumer consumer && consumer.readCommitted();
+        boolean isRequested = fetched.error() == Errors.NONE && !fetched.isRedirected() && !isForBroker
+                && isReadCommitted;
         if (!isRequested)
             return null;
         List<FetchResponseData.AbortedTransaction> result = new ArrayList<>();

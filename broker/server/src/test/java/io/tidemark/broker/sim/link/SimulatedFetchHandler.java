@@ -17,11 +17,8 @@ import io.tidemark.sim.ConnectionEvents;
 import io.tidemark.sim.SimulatedConnection;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -125,8 +122,7 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
                 .forEach(number -> open.drop(new FetchKey(topic.topicId(), "", number))));
         putAll(request, open);
         open.fetch(new FetchParams(request.minBytes(), request.maxBytes(), request.maxWaitMs(),
-                Math.min(request.maxWaitMs(), HIGH_WATERMARK_WAIT_MS))
-                .withInFlight(PipelineFields.inFlight(request)),
+                Math.min(request.maxWaitMs(), HIGH_WATERMARK_WAIT_MS), true, PipelineFields.inFlight(request)),
                 answers -> {
                     FetchResponseData response = response(answers);
                     ShardHints.addTo(response, request, open);
@@ -163,15 +159,14 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
     }
 
     private FetchResponseData response(List<FetchSession.SessionResult> answers) {
-        Map<Uuid, FetchResponseData.FetchableTopicResponse> topics = new LinkedHashMap<>();
+        FetchResponseData response = new FetchResponseData().setSessionId(sessionId);
         for (FetchSession.SessionResult each : answers) {
             FetchResponseData.PartitionData data = partition(each.key().partition(), each.partition());
             requireWholeBatches(data);
-            topics.computeIfAbsent(each.key().topicId(),
-                    id -> new FetchResponseData.FetchableTopicResponse().setTopicId(id))
-                    .partitions().add(data);
+            response.responses().add(new FetchResponseData.FetchableTopicResponse()
+                    .setTopicId(each.key().topicId()).setPartitions(List.of(data)));
         }
-        return new FetchResponseData().setSessionId(sessionId).setResponses(List.copyOf(topics.values()));
+        return response;
     }
 
     /** A follower discards a partial batch, which has taken its share of the link for nothing. */

@@ -1,6 +1,7 @@
 package io.tidemark.broker.follow;
 
 import io.tidemark.common.port.Clock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the sizes of one fetcher's requests. The link is idle for one round trip between two plain fetches, so such a
@@ -33,6 +34,9 @@ final class FetchSizer {
     private int receivedBytes;
     private int size;
 
+    /** The result of the last {@link #next}. */
+    private @Nullable FetchSettings sized;
+
     FetchSizer(FetchSettings settings, FetchLane lane, RoundTripTime roundTrip, Clock clock) {
         this.settings = settings;
         this.lane = lane;
@@ -56,8 +60,10 @@ final class FetchSizer {
      * @param isSyncing whether the follower syncs. Records collect at the leader meanwhile, so it need not wait for more.
      */
     FetchSettings next(long memoryBytes, boolean isSyncing) {
-        FetchSettings next = lane == FetchLane.LIGHT ? settings.limitedTo(resize(Long.MAX_VALUE))
-                : settings.grownTo(resize(memoryBytes));
+        int bytes = resize(lane == FetchLane.LIGHT ? Long.MAX_VALUE : memoryBytes);
+        if (sized == null || sized.maxBytes() != bytes)
+            sized = lane == FetchLane.LIGHT ? settings.limitedTo(bytes) : settings.grownTo(bytes);
+        FetchSettings next = sized;
         if (!isSyncing && isThroughputHigh() && roundTrip.recentNanos() < DISTANT_NANOS)
             next = next.forHighThroughput();
         receivedBytes = 0;

@@ -1,5 +1,7 @@
 package io.tidemark.broker.follow;
 
+import io.tidemark.common.wire.MessagePool;
+import io.tidemark.common.wire.PooledFetchRequest;
 import io.tidemark.replication.request.FetchPosition;
 import io.tidemark.replication.request.FetchReader;
 import java.util.Collection;
@@ -17,6 +19,10 @@ import org.apache.kafka.common.requests.FetchMetadata;
  */
 final class FollowerFetchSession {
     private final Set<PartitionKey> known = new HashSet<>();
+    private final MessagePool<PooledFetchRequest> requests = PooledFetchRequest.newPool();
+
+    /** The topics of the request that was begun last. */
+    private final Map<Uuid, FetchRequestData.FetchTopic> topics = new HashMap<>();
     private int id = FetchMetadata.INVALID_SESSION_ID;
     private int nextEpoch = FetchMetadata.INITIAL_EPOCH;
 
@@ -38,34 +44,28 @@ final class FollowerFetchSession {
         return known.contains(key);
     }
 
-    /**
-     * Writes the session id, its epoch and the changes into a request.
-     *
-     * @param positions the new positions of partitions
-     * @param gone partitions to remove from the session
-     */
-    void begin(FetchRequestData request, Map<PartitionKey, FetchPosition> positions,
-            Collection<PartitionKey> gone, int maxPartitionBytes) {
+    /** Returns the next request, with the session's id and epoch, for the changes to be added. */
+    PooledFetchRequest begin() {
+        PooledFetchRequest request = requests.take();
         request.setSessionId(id).setSessionEpoch(nextEpoch);
+        topics.clear();
         isOpening = isNew();
         if (isOpening)
             known.clear();
         else
             nextEpoch = FetchMetadata.nextEpoch(nextEpoch);
-        Map<Uuid, FetchRequestData.FetchTopic> topics = new HashMap<>();
-        positions.forEach((key, position) -> {
-            known.add(key);
-            FetchRequestData.FetchTopic topic = topics.computeIfAbsent(key.topicId(),
-                    each -> new FetchRequestData.FetchTopic().setTopicId(each));
-            topic.partitions().add(partition(key, position, maxPartitionBytes));
-        });
-        request.topics().addAll(topics.values());
-        forget(request, gone);
+        return request;
     }
 
-    private static FetchRequestData.FetchPartition partition(PartitionKey key, FetchPosition position,
-            int maxBytes) {
-        return new FetchRequestData.FetchPartition().setPartition(key.partition())
+    /** Adds the new position of a partition to the request that was begun last. */
+    void add(PooledFetchRequest request, PartitionKey key, FetchPosition position, int maxBytes) {
+        known.add(key);
+        FetchRequestData.FetchTopic topic = topics.get(key.topicId());
+        if (topic == null) {
+            topic = request.addTopic().setTopicId(key.topicId());
+            topics.put(key.topicId(), topic);
+        }
+        request.addPartition(topic).setPartition(key.partition())
                 .setCurrentLeaderEpoch(position.leaderEpoch())
                 .setFetchOffset(position.fetchOffset())
                 .setLastFetchedEpoch(position.lastFetchedEpoch())
@@ -74,15 +74,18 @@ final class FollowerFetchSession {
                 .setPartitionMaxBytes(position.hasRoom() ? maxBytes : FetchReader.Follower.NO_ROOM);
     }
 
-    private void forget(FetchRequestData request, Collection<PartitionKey> gone) {
-        Map<Uuid, FetchRequestData.ForgottenTopic> topics = new HashMap<>();
+    /** Has the request that was begun last remove partitions from the session. */
+    void forget(FetchRequestData request, Collection<PartitionKey> gone) {
+        if (gone.isEmpty())
+            return;
+        Map<Uuid, FetchRequestData.ForgottenTopic> forgotten = new HashMap<>();
         for (PartitionKey key : gone) {
             if (known.remove(key))
-                topics.computeIfAbsent(key.topicId(),
+                forgotten.computeIfAbsent(key.topicId(),
                         each -> new FetchRequestData.ForgottenTopic().setTopicId(each))
                         .partitions().add(key.partition());
         }
-        request.forgottenTopicsData().addAll(topics.values());
+        request.forgottenTopicsData().addAll(forgotten.values());
     }
 
     /**

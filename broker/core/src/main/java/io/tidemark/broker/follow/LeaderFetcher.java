@@ -6,6 +6,7 @@ import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
 import io.tidemark.common.metadata.record.Listener;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.wire.PooledFetchRequest;
 import io.tidemark.replication.checkpoint.EpochEndOffset;
 import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.Partition;
@@ -13,7 +14,6 @@ import io.tidemark.replication.partition.ReplicaFetching;
 import io.tidemark.replication.request.FetchPosition;
 import io.tidemark.replication.request.LeaderResponse;
 import java.nio.ByteBuffer;
-import java.nio.LongBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -103,7 +105,7 @@ final class LeaderFetcher {
     private final FollowerFetchSession session = new FollowerFetchSession();
     private final Map<PartitionKey, Followed> followed = new LinkedHashMap<>();
     /** The partitions that have a position to report. */
-    private final Set<PartitionKey> ready = new LinkedHashSet<>();
+    private final SequencedSet<PartitionKey> ready = new LinkedHashSet<>();
     private final Set<PartitionKey> toForget = new LinkedHashSet<>();
 
     /** Throttled partitions; all of them are retried when the first one is due. */
@@ -112,6 +114,9 @@ final class LeaderFetcher {
 
     /** Whether the leader refuses this broker for lack of a right; logged once, until it no longer does. */
     private boolean isRefused;
+
+    private final Runnable sendAsScheduled = this::sendAsScheduled;
+    private final Consumer<ApiMessage> onResponse = this::answered;
 
     private @Nullable RequestLink link;
     private Shard.Timer reportWait = () -> {};
@@ -146,7 +151,11 @@ final class LeaderFetcher {
     void ready(PartitionKey key, Partition partition) {
         if (isClosed)
             return;
-        Followed each = followed.computeIfAbsent(key, _ -> new Followed(key, partition));
+        Followed each = followed.get(key);
+        if (each == null) {
+            each = new Followed(key, partition);
+            followed.put(key, each);
+        }
         each.partition = partition;
         markReady(each);
     }
@@ -191,13 +200,11 @@ final class LeaderFetcher {
         if (isSendScheduled || isBackingOff)
             return;
         isSendScheduled = true;
-        context.shard().execute(() -> {
-            isSendScheduled = false;
-            send();
-        });
+        context.shard().execute(sendAsScheduled);
     }
 
-    private void send() {
+    private void sendAsScheduled() {
+        isSendScheduled = false;
         if (isIdle())
             rest();
         if (isClosed || isBackingOff || isIdle())
@@ -267,7 +274,7 @@ final class LeaderFetcher {
         if (depth > 1)
             PipelineFields.setInFlight(request, pipeline.size());
         hasNudged = false;
-        open.send(VERSION, request, this::answered);
+        open.send(VERSION, request, onResponse);
     }
 
     private void scheduleExtra() {
@@ -290,21 +297,10 @@ final class LeaderFetcher {
         });
     }
 
-    private FetchRequestData request(FetchSettings now, boolean isPipelined) {
-        FetchRequestData request = new FetchRequestData()
-                .setReplicaState(new FetchRequestData.ReplicaState().setReplicaId(context.brokerId())
-                        .setReplicaEpoch(epochOfLink))
-                .setMaxWaitMs(now.maxWaitMs())
-                .setMinBytes(now.minBytes())
-                .setMaxBytes(now.maxBytes());
-        addChanges(request, now.maxPartitionBytes(), isPipelined);
-        return request;
-    }
-
     // ---- the partitions of a request
 
-    /** Writes the session and its changes into the next request. */
-    private void addChanges(FetchRequestData request, int maxPartitionBytes, boolean isPipelined) {
+    /** Returns the next request of the session, with the changes since the last one. */
+    private FetchRequestData request(FetchSettings now, boolean isPipelined) {
         if (session.isNew()) {
             ready.addAll(followed.keySet());
             toForget.clear();
@@ -312,15 +308,28 @@ final class LeaderFetcher {
         // Each partition in the session would get one more response, far more in all than a slow disk has room for.
         if (isAnyThrottled())
             followed.keySet().stream().filter(this::isThrottled).forEach(ready::add);
-        Set<PartitionKey> returned = takeReturned();
-        session.begin(request, positions(isPipelined), toForget, maxPartitionBytes);
-        ready.clear();
+        List<PartitionKey> returned = takeReturned();
+        PooledFetchRequest request = session.begin();
+        request.setMaxWaitMs(now.maxWaitMs()).setMinBytes(now.minBytes()).setMaxBytes(now.maxBytes());
+        request.replicaState().setReplicaId(context.brokerId()).setReplicaEpoch(epochOfLink);
+        while (!ready.isEmpty()) {
+            Followed each = followed.get(ready.removeFirst());
+            FetchPosition position = each == null ? null : takePosition(each, isPipelined);
+            if (each != null && position != null)
+                session.add(request, each.key, position, now.maxPartitionBytes());
+        }
+        session.forget(request, toForget);
         toForget.clear();
-        if (ready.addAll(returned))
+        if (!returned.isEmpty()) {
+            ready.addAll(returned);
             sendSoon();
+        }
+        return request;
     }
 
     private boolean isAnyThrottled() {
+        if (ready.isEmpty())
+            return false;
         for (PartitionKey key : ready) {
             if (session.contains(key) && isThrottled(key))
                 return true;
@@ -337,8 +346,10 @@ final class LeaderFetcher {
      * Removes from the ready partitions those that the leader must forget before this request can add them again. If
      * they came back at the same position, the leader would not repeat offsets from a response that was ignored.
      */
-    private Set<PartitionKey> takeReturned() {
-        Set<PartitionKey> returned = new LinkedHashSet<>();
+    private List<PartitionKey> takeReturned() {
+        if (toForget.isEmpty())
+            return List.of();
+        List<PartitionKey> returned = new ArrayList<>();
         for (PartitionKey key : toForget) {
             if (session.contains(key) && ready.remove(key))
                 returned.add(key);
@@ -346,35 +357,34 @@ final class LeaderFetcher {
         return returned;
     }
 
-    private Map<PartitionKey, FetchPosition> positions(boolean isPipelined) {
-        Map<PartitionKey, FetchPosition> positions = new LinkedHashMap<>();
-        List<Followed> gone = new ArrayList<>();
-        List<Followed> changed = new ArrayList<>();
-        for (PartitionKey key : ready) {
-            Followed each = followed.get(key);
-            if (each == null)
-                continue;
-            FetchPosition next = each.partition.fetching().nextFetch();
-            boolean isSyncing = next == null;
-            if (isSyncing && isPipelined)
-                next = progressOf(each);
-            if (next != null && next.leader() == leader && owner.laneOf(key, each.partition) != lane) {
-                changed.add(each);
-            } else if (next != null && next.leader() == leader) {
-                long heldBackMs = each.partition.fetching().throttledMs();
-                if (heldBackMs > 0)
-                    suspend(each, heldBackMs);
-                else if (!isSyncing || !next.equals(each.requested))
-                    addPosition(each, next, positions);
-            } else if (!isFollowing(each.partition))
-                gone.add(each);
+    /**
+     * Returns the position that the next request reports for a ready partition. Returns null if it has no new one, or
+     * leaves the session: because it follows another leader, belongs in another lane, or is throttled.
+     */
+    private @Nullable FetchPosition takePosition(Followed each, boolean isPipelined) {
+        FetchPosition next = each.partition.fetching().nextFetch();
+        boolean isSyncing = next == null;
+        if (isSyncing && isPipelined)
+            next = progressOf(each);
+        if (next == null || next.leader() != leader) {
+            if (!isFollowing(each.partition))
+                drop(each);
+            return null;
         }
-        gone.forEach(this::drop);
-        changed.forEach(each -> {
+        if (owner.laneOf(each.key, each.partition) != lane) {
             forget(each.key);
             owner.changedPace(each.partition);
-        });
-        return positions;
+            return null;
+        }
+        long heldBackMs = each.partition.fetching().throttledMs();
+        if (heldBackMs > 0) {
+            suspend(each, heldBackMs);
+            return null;
+        }
+        if (isSyncing && next.equals(each.requested))
+            return null;
+        markRequested(each, next);
+        return next;
     }
 
     /**
@@ -389,12 +399,11 @@ final class LeaderFetcher {
         return continues ? now : null;
     }
 
-    private void addPosition(Followed each, FetchPosition next, Map<PartitionKey, FetchPosition> positions) {
+    private void markRequested(Followed each, FetchPosition next) {
         FetchPosition last = each.requested;
         if (last == null || last.leaderEpoch() != next.leaderEpoch() || !session.contains(each.key))
             each.firstFetch = pipeline.nextNumber();
         each.requested = next;
-        positions.put(each.key, next);
         toForget.remove(each.key);
         throttled.remove(each.key);
     }
@@ -453,21 +462,23 @@ final class LeaderFetcher {
 
     /** Passes a response to its partitions, and returns the size of the records that it had for them. */
     private int applyAll(FetchPipeline.SentFetch fetch, FetchResponseData response) {
-        LongBuffer offsets = PipelineFields.offsets(response);
         int bytes = 0;
-        for (FetchResponseData.FetchableTopicResponse topic : response.responses()) {
-            for (FetchResponseData.PartitionData each : topic.partitions()) {
-                long offset = offsets.hasRemaining() ? offsets.get() : -1;
-                Followed entry = followed.get(new PartitionKey(topic.topicId(), each.partitionIndex()));
+        int place = 0;
+        for (int t = 0; t < response.responses().size(); t++) {
+            FetchResponseData.FetchableTopicResponse topic = response.responses().get(t);
+            for (int p = 0; p < topic.partitions().size(); p++) {
+                FetchResponseData.PartitionData data = topic.partitions().get(p);
+                long offset = PipelineFields.offset(response, place++);
+                Followed entry = followed.get(new PartitionKey(topic.topicId(), data.partitionIndex()));
                 if (entry == null || entry.requested == null || fetch.number() < entry.firstFetch)
                     continue;
-                LeaderResponse piece = toLeaderResponse(each);
+                LeaderResponse piece = toLeaderResponse(data);
                 bytes += piece.records().remaining();
                 if (fetch.isPipelined())
                     applyPipelined(entry, entry.requested.leaderEpoch(), offset, piece);
                 else
                     apply(entry, entry.requested, piece);
-                int leaderShard = ShardHints.of(each);
+                int leaderShard = ShardHints.of(data);
                 if (leaderShard != ShardHints.NONE && entry.requested != null)
                     owner.hinted(entry.partition, entry.requested.leaderEpoch(), leaderShard);
             }
@@ -519,7 +530,8 @@ final class LeaderFetcher {
 
     private static LeaderResponse toLeaderResponse(FetchResponseData.PartitionData data) {
         FetchResponseData.EpochEndOffset diverging = data.divergingEpoch();
-        ByteBuffer records = data.records() instanceof MemoryRecords inMemory ? inMemory.buffer().duplicate()
+        ByteBuffer records = data.records() instanceof MemoryRecords inMemory && inMemory.sizeInBytes() > 0
+                ? inMemory.buffer()
                 : NOTHING;
         return new LeaderResponse(Errors.forCode(data.errorCode()), data.highWatermark(),
                 data.logStartOffset(),

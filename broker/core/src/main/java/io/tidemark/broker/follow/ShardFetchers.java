@@ -14,6 +14,7 @@ import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.request.FetchPosition;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -66,6 +67,8 @@ public final class ShardFetchers implements FetchSchedule {
     private final Map<PartitionKey, LeaderFetcher> byPartition = new HashMap<>();
     private final Map<Integer, BulkTopics> bulkByLeader = new HashMap<>();
     private final Map<PartitionKey, Hint> hints = new HashMap<>();
+    private final Function<Source, LeaderFetcher> newFetcher = this::create;
+    private final Function<Integer, BulkTopics> newBulkTopics;
     private int extraFetchers;
 
     /** Creates an instance without connections. */
@@ -78,6 +81,7 @@ public final class ShardFetchers implements FetchSchedule {
 
     ShardFetchers(Context context) {
         this.context = context;
+        newBulkTopics = _ -> new BulkTopics(context.settings().bulkBytes());
     }
 
     @Override
@@ -107,7 +111,7 @@ public final class ShardFetchers implements FetchSchedule {
         if (extra == null && extraFetchers < Math.min(MAX_EXTRA_FETCHERS,
                 context.settings().growth().shardBytes() / EXTRA_BYTES)) {
             extraFetchers++;
-            extra = bySource.computeIfAbsent(source, this::create);
+            extra = bySource.computeIfAbsent(source, newFetcher);
             extra.connectAhead();
         }
         return extra;
@@ -134,7 +138,7 @@ public final class ShardFetchers implements FetchSchedule {
     }
 
     private BulkTopics bulkTopicsOf(int leader) {
-        return bulkByLeader.computeIfAbsent(leader, _ -> new BulkTopics(context.settings().bulkBytes()));
+        return bulkByLeader.computeIfAbsent(leader, newBulkTopics);
     }
 
     /** Moves a topic's partitions only once their new connection is established, so that no writer waits for that. */
@@ -151,7 +155,7 @@ public final class ShardFetchers implements FetchSchedule {
     }
 
     private LeaderFetcher fetcherOf(int leader, FetchLane lane) {
-        return bySource.computeIfAbsent(new Source(leader, lane, ShardHints.NONE), this::create);
+        return bySource.computeIfAbsent(new Source(leader, lane, ShardHints.NONE), newFetcher);
     }
 
     private LeaderFetcher create(Source source) {

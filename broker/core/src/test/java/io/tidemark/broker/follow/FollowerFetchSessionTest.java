@@ -2,6 +2,7 @@ package io.tidemark.broker.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.common.wire.PooledFetchRequest;
 import io.tidemark.replication.request.FetchPosition;
 import io.tidemark.replication.request.FetchReader;
 import java.util.List;
@@ -19,8 +20,9 @@ class FollowerFetchSessionTest {
     private final FollowerFetchSession session = new FollowerFetchSession();
 
     private FetchRequestData next(Map<PartitionKey, FetchPosition> positions, List<PartitionKey> gone) {
-        FetchRequestData request = new FetchRequestData();
-        session.begin(request, positions, gone, 100);
+        PooledFetchRequest request = session.begin();
+        positions.forEach((key, position) -> session.add(request, key, position, 100));
+        session.forget(request, gone);
         return request;
     }
 

@@ -50,6 +50,9 @@ final class Follower implements PartitionRole {
 
     private boolean isWaitingForStore;
 
+    /** The fetcher asks several times for each position. */
+    private @Nullable FetchPosition lastPosition;
+
     Follower(int brokerId, LocalReplica local, PendingFetches pendingFetches, LogTrimming trimming,
             PartitionRegistration registration) {
         this.brokerId = brokerId;
@@ -142,10 +145,19 @@ final class Follower implements PartitionRole {
     }
 
     private @Nullable FetchPosition positionAt(long offset) {
-        PartitionLog log = local.log();
-        return !isReceptive() ? null
-                : new FetchPosition(registration.leader(), registration.leaderEpoch(), offset,
-                        log.epochBefore(offset), log.durableLogStartOffset(), unverifiedOffset(), hasRoom());
+        if (!isReceptive())
+            return null;
+        int epoch = local.log().epochBefore(offset);
+        long start = local.log().durableLogStartOffset();
+        long unverified = unverifiedOffset();
+        boolean hasRoom = hasRoom();
+        FetchPosition last = lastPosition;
+        if (last == null || last.leader() != registration.leader() || last.fetchOffset() != offset
+                || last.lastFetchedEpoch() != epoch || last.logStartOffset() != start
+                || last.unverifiedOffset() != unverified || last.hasRoom() != hasRoom)
+            lastPosition = new FetchPosition(registration.leader(), leaderEpoch(), offset, epoch, start, unverified,
+                    hasRoom);
+        return lastPosition;
     }
 
     /**

@@ -79,7 +79,7 @@ public final class FetchSession {
 
         ShardPart(ShardReplicas on) {
             this.on = on;
-            shardFetchSession = new ShardFetchSession(on.shard(), new HostedPartitions(on));
+            shardFetchSession = new ShardFetchSession(on.shard(), on.clock(), new HostedPartitions(on));
             completeThere = shardFetchSession::completeNow;
         }
 

@@ -1,5 +1,6 @@
 package io.tidemark.broker.replica;
 
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.Countdown;
 import io.tidemark.replication.directory.LogDirectory;
@@ -78,6 +79,10 @@ public final class ShardReplicas {
 
     public Shard shard() {
         return shard;
+    }
+
+    public Clock clock() {
+        return context.clock();
     }
 
     /**

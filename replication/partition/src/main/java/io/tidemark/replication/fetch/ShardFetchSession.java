@@ -1,6 +1,8 @@
 package io.tidemark.replication.fetch;
 
+import io.tidemark.common.port.Clock;
 import io.tidemark.common.port.Shard;
+import io.tidemark.common.task.Deadline;
 import io.tidemark.replication.partition.Partition;
 import io.tidemark.replication.record.LogRegion;
 import io.tidemark.replication.request.FetchReader;
@@ -277,11 +279,9 @@ public final class ShardFetchSession {
     private final List<SessionPartition> read = new ArrayList<>();
     private final ResponseSizes responseSizes = new ResponseSizes();
     private final Runnable check = this::check;
-    private final Runnable completeNow = this::completeNow;
+    private final Deadline deadline;
     private FetchParams limits = new FetchParams(0, 0, 0);
     private @Nullable Consumer<List<PartitionResult>> pending;
-    private Shard.@Nullable Timer timer;
-    private Shard.@Nullable Timer offsetUpdateTimer;
     private int foundBytes;
     private int loadingPartitions;
     private boolean isUrgent;
@@ -289,9 +289,10 @@ public final class ShardFetchSession {
     private boolean isAnyPassedOver;
     private boolean isCheckScheduled;
 
-    public ShardFetchSession(Shard shard, PartitionFinder finder) {
+    public ShardFetchSession(Shard shard, Clock clock, PartitionFinder finder) {
         this.shard = shard;
         this.finder = finder;
+        deadline = new Deadline(shard, clock, this::completeNow);
     }
 
     // ---- the partitions of the session
@@ -340,7 +341,7 @@ public final class ShardFetchSession {
             answer();
             return;
         }
-        timer = shard.schedule(limits.maxWaitMs > 0 ? limits.maxWaitMs : LOAD_WAIT_MS, completeNow);
+        deadline.expireWithin(limits.maxWaitMs > 0 ? limits.maxWaitMs : LOAD_WAIT_MS);
         scheduleOffsetUpdate();
     }
 
@@ -352,9 +353,8 @@ public final class ShardFetchSession {
     }
 
     private void scheduleOffsetUpdate() {
-        if (pending != null && hasOffsetUpdate && offsetUpdateTimer == null
-                && limits.offsetUpdateWaitMs < limits.maxWaitMs)
-            offsetUpdateTimer = shard.schedule(limits.offsetUpdateWaitMs, completeNow);
+        if (pending != null && hasOffsetUpdate && limits.offsetUpdateWaitMs < limits.maxWaitMs)
+            deadline.expireWithin(limits.offsetUpdateWaitMs);
     }
 
     /** A follower's read can commit writes. Their responses may evict its connection, which closes this session. */
@@ -405,7 +405,8 @@ public final class ShardFetchSession {
         Consumer<List<PartitionResult>> callback = pending;
         if (callback == null)
             return;
-        end();
+        pending = null;
+        deadline.clear();
         if (isAnyPassedOver)
             moveServedToBack();
         responseSizes.add(foundBytes);
@@ -432,16 +433,6 @@ public final class ShardFetchSession {
         queue.addAll(served);
     }
 
-    private void end() {
-        pending = null;
-        if (timer != null)
-            timer.cancel();
-        timer = null;
-        if (offsetUpdateTimer != null)
-            offsetUpdateTimer.cancel();
-        offsetUpdateTimer = null;
-    }
-
     /**
      * Takes back records of the last result that did not fit into the response, so that the next fetch reads them again.
      *
@@ -463,7 +454,8 @@ public final class ShardFetchSession {
     /** Closes the session. A waiting fetch is dropped without a response, since the client has disconnected. */
     public void close() {
         shard.requireOwner(this);
-        end();
+        pending = null;
+        deadline.close();
         for (SessionPartition partition : partitions.values()) {
             partition.releaseResult();
             partition.unwatch();

@@ -19,7 +19,8 @@ class PipelinedFetchTest {
     private static final int PIPELINED = 2;
 
     private final OneReplica it = new OneReplica();
-    private final ShardFetchSession session = new ShardFetchSession(it.shard, new TestFetchSessions(it));
+    private final ShardFetchSession session = new ShardFetchSession(it.shard, it.scheduler.clock(),
+            new TestFetchSessions(it));
     private int batchBytes;
 
     @BeforeEach

@@ -34,7 +34,7 @@ class ShardFetchSessionTest {
     void sessionMayBeClosedByAWriteThatItsFetchCommits() {
         it.lead(1, 1, 2);
         Partition other = it.openAnother(1);
-        ShardFetchSession session = new ShardFetchSession(it.shard, sessions);
+        ShardFetchSession session = new ShardFetchSession(it.shard, it.scheduler.clock(), sessions);
         it.produce(ALL);
         it.produce(ALL);
         it.run(() -> {

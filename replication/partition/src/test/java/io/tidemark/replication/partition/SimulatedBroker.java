@@ -97,7 +97,7 @@ final class SimulatedBroker {
                     List.of(Path.of("/data")));
             partition = SimulatedReplicas.open(context, store, simulation.partition,
                     simulation.seed.minInsync());
-            sessions = new SimulatedFetchSessions(shard, partition);
+            sessions = new SimulatedFetchSessions(shard, simulation.scheduler.clock(), partition);
             partitions = UnscrubbedPartitions.of(context, Long.MAX_VALUE, null);
             shard.execute(() -> partitions.add(partition));
         }

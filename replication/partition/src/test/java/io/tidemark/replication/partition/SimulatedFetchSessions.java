@@ -1,5 +1,6 @@
 package io.tidemark.replication.partition;
 
+import io.tidemark.common.port.Clock;
 import io.tidemark.replication.fetch.PartitionFinder;
 import io.tidemark.replication.fetch.ShardFetchSession;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;
@@ -19,18 +20,20 @@ import org.jspecify.annotations.Nullable;
 /** Serves the fetches of one broker incarnation: followers in sessions, consumers with single fetches. */
 final class SimulatedFetchSessions implements PartitionFinder {
     private final SimulatedShard shard;
+    private final Clock clock;
     private final Partition partition;
     private final Map<Integer, Session> ofFollowers = new HashMap<>();
 
     /** The session of one follower, as long as it has one fetch in flight. */
     private final class Session {
-        private final ShardFetchSession shardFetchSession = new ShardFetchSession(shard,
+        private final ShardFetchSession shardFetchSession = new ShardFetchSession(shard, clock,
                 SimulatedFetchSessions.this);
         private @Nullable FetchPosition known;
         private boolean isWaiting;
     }
 
-    SimulatedFetchSessions(SimulatedShard shard, Partition partition) {
+    SimulatedFetchSessions(SimulatedShard shard, Clock clock, Partition partition) {
+        this.clock = clock;
         this.shard = shard;
         this.partition = partition;
     }
@@ -68,7 +71,7 @@ final class SimulatedFetchSessions implements PartitionFinder {
     }
 
     void fetchOnce(PartitionFetch fetch, long waitMs, Consumer<FetchedPartition> callback) {
-        ShardFetchSession shardFetchSession = new ShardFetchSession(shard, this);
+        ShardFetchSession shardFetchSession = new ShardFetchSession(shard, clock, this);
         shardFetchSession.put(partition.id(), fetch);
         shardFetchSession.fetch(new FetchParams(1, fetch.maxBytes(), waitMs), found -> {
             List<PartitionResult> results = List.copyOf(found);

@@ -34,7 +34,7 @@ final class TestFetchSessions implements PartitionFinder {
 
     /** Opens a session and fetches. */
     ShardFetchSession open(PartitionFetch wanted, ShardFetchSession.FetchParams fetchParams) {
-        ShardFetchSession session = new ShardFetchSession(it.shard, this);
+        ShardFetchSession session = new ShardFetchSession(it.shard, it.scheduler.clock(), this);
         it.run(() -> session.put(it.partition.id(), wanted));
         fetch(session, fetchParams);
         return session;

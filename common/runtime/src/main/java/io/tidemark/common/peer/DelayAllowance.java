@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class DelayAllowance {
     private static final int HEADROOM = 2;
+    private static final double LN_2 = StrictMath.log(2);
 
     private record Peak(int allowanceMs, long atMs) {}
 
@@ -58,9 +59,15 @@ public final class DelayAllowance {
         return allowanceMs() / HEADROOM;
     }
 
-    /** Uses {@link StrictMath}, so that a simulation has the same history on every machine. */
+    /**
+     * Uses {@link StrictMath}, so that a simulation has the same history on every machine. Its {@code pow} allocates
+     * arrays, and a leader asks for the allowance with each fetch.
+     */
     private int decayedMs(Peak from, long nowMs) {
-        double halfLives = (double) Math.max(0, nowMs - from.atMs()) / halfLifeMs;
-        return (int) (from.allowanceMs() * StrictMath.pow(0.5, halfLives));
+        long ageMs = Math.max(0, nowMs - from.atMs());
+        if (ageMs / halfLifeMs >= Integer.SIZE)
+            return 0;
+        double rest = StrictMath.exp(-LN_2 * (ageMs % halfLifeMs) / halfLifeMs);
+        return (int) (from.allowanceMs() * rest) >> (ageMs / halfLifeMs);
     }
 }

@@ -50,10 +50,11 @@ public final class ColdReads {
 
     private record RangeKey(SharedFile file, long from, long to) {}
 
-    private record ReadAttempt(Path log, ColdReader reader) {}
-
     private final @Nullable Loading loading;
-    private @Nullable ReadAttempt current;
+
+    /** The reader of the running attempt, and the directory of its log; null outside an attempt. */
+    private @Nullable ColdReader current;
+    private @Nullable Path currentLog;
 
     private ColdReads(@Nullable Loading loading) {
         this.loading = loading;
@@ -88,14 +89,17 @@ public final class ColdReads {
             RepeatableRead<T, E> work) throws E {
         if (loading == null)
             return work.run();
-        ReadAttempt outer = current;
-        current = new ReadAttempt(log, reader);
+        ColdReader outer = current;
+        Path outerLog = currentLog;
+        current = reader;
+        currentLog = log;
         try {
             return work.run();
         } catch (CacheMiss miss) {
             return null;
         } finally {
             current = outer;
+            currentLog = outerLog;
         }
     }
 
@@ -149,7 +153,7 @@ public final class ColdReads {
 
     /** Declares a whole file for the running attempt, and then runs work that blocks and cannot be abandoned. */
     public void scanWhole(SharedFile file, long size, IoAction work) throws IOException {
-        ReadAttempt suspended = running();
+        ColdReader suspended = running();
         CachedPages pages = Objects.requireNonNull(file.pages());
         if (!pages.isCached(0, size))
             throw miss(new RangeKey(file, 0, size), buffer -> pages.loadOnce(0, size, buffer));
@@ -163,32 +167,36 @@ public final class ColdReads {
 
     /** Queues a load for the running attempt, unless one with this key is queued, and wakes its reader afterwards. */
     public void load(Object key, Supplier<PageLoad> load) {
-        loadsOf(running().log).add(running().reader, key, load);
+        runningLoads().add(running(), key, load);
     }
 
     /** As {@link #load}, for data that the reader will probably need later; it is not woken. */
     public void loadAhead(Object key, Supplier<PageLoad> load) {
-        ColdReader reader = running().reader;
-        loadsOf(running().log).add(new ColdReader(reader.id(), reader.priority(), () -> {}), key, load);
+        ColdReader reader = running();
+        runningLoads().add(new ColdReader(reader.id(), reader.priority(), () -> {}), key, load);
     }
 
     /** Whether the reader of the running attempt has too few loads to keep the disk busy. */
     public boolean needsReadAhead() {
-        return loadsOf(running().log).loadsOf(running().reader) < ENOUGH_LOADS;
+        return runningLoads().loadsOf(running()) < ENOUGH_LOADS;
     }
 
     /** The priority of the running attempt. */
     public ReadPriority priority() {
-        return running().reader.priority();
+        return running().priority();
     }
 
     /** Called when the reader of the running attempt has passed a range that was loaded for a backfill. */
     public void passed(Path file, long position, long bytes) {
-        loadsOf(running().log).passed(file, position, bytes);
+        runningLoads().passed(file, position, bytes);
     }
 
-    private ReadAttempt running() {
+    private ColdReader running() {
         return Objects.requireNonNull(current, "no attempt is running");
+    }
+
+    private DirectoryLoads runningLoads() {
+        return loadsOf(Objects.requireNonNull(currentLog, "no attempt is running"));
     }
 
     private DirectoryLoads loadsOf(Path log) {

@@ -236,8 +236,7 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
             return false;
         long highWatermark = local.log().highWatermark();
         committedOffset = highWatermark;
-        for (LeaderFeature each : features)
-            each.committed(highWatermark);
+        for (int i = 0; i < features.size(); i++) features.get(i).committed(highWatermark);
         gate.replicated(highWatermark - before, local.log().logEndOffset() - highWatermark);
         produces.complete(highWatermark);
         fetches.wake();

@@ -14,6 +14,7 @@ import java.util.List;
  */
 final class TurnWrites {
     private final Shard shard;
+    private final Runnable end = this::end;
     private List<Partition> written = new ArrayList<>();
     private List<Partition> spare = new ArrayList<>();
 
@@ -24,7 +25,7 @@ final class TurnWrites {
     /** Schedules a call of {@link Partition#endTurn}. A partition calls this once per turn. */
     void add(Partition partition) {
         if (written.isEmpty())
-            shard.execute(this::end);
+            shard.execute(end);
         written.add(partition);
     }
 

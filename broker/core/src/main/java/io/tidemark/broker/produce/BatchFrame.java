@@ -50,7 +50,7 @@ public final class BatchFrame {
         if (!(records instanceof MemoryRecords inMemory))
             return new BatchValidation.Invalid(Errors.INVALID_RECORD,
                     "The records of the partition are null.");
-        ByteBuffer bytes = inMemory.buffer().duplicate();
+        ByteBuffer bytes = inMemory.buffer(); // a duplicate
         return switch (at(bytes, bytes.position())) {
             case Found.Nothing _ -> new BatchValidation.Invalid(Errors.INVALID_RECORD,
                     "The %d bytes for the partition contain no complete batch."

@@ -85,18 +85,28 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
             state.respond();
             return;
         }
-        Map<ShardReplicas, List<PartitionAppend>> byShard = new HashMap<>();
-        for (PartitionAppend append : state.openAppends()) {
+        List<ShardWrites> byShard = new ArrayList<>(1);
+        for (int i = 0; i < state.openAppends().size(); i++) {
+            PartitionAppend append = state.openAppends().get(i);
             if (images.isHandedOver(append.openTarget())) {
                 append.refuse(Errors.NOT_LEADER_OR_FOLLOWER, null);
                 continue;
             }
             if (append.risksDuplicate())
                 request.connection().markAsNonIdempotent();
-            byShard.computeIfAbsent(replicas.of(append.openTarget().topicPartition()), _ -> new ArrayList<>())
-                    .add(append);
+            writesOn(replicas.of(append.openTarget().topicPartition()), request, byShard).writes.add(append);
         }
-        byShard.forEach((on, writes) -> dispatch(on, writes, request));
+        byShard.forEach(ShardWrites::dispatch);
+    }
+
+    private ShardWrites writesOn(ShardReplicas on, ApiRequest<ProduceRequestData> request,
+            List<ShardWrites> byShard) {
+        for (int i = 0; i < byShard.size(); i++) {
+            if (byShard.get(i).on.equals(on))
+                return byShard.get(i);
+        }
+        byShard.add(new ShardWrites(on, Objects.requireNonNull(paths.get(on)), request, new ArrayList<>(1)));
+        return byShard.getLast();
     }
 
     /** Returns a future that completes when no write waits for the answer of a new leader. Safe on any thread. */
@@ -106,11 +116,19 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
                         .toArray(CompletableFuture<?>[]::new));
     }
 
-    private void dispatch(ShardReplicas on, List<PartitionAppend> writes,
-            ApiRequest<ProduceRequestData> request) {
-        request.connection().uses(on.shard());
-        WritePath path = Objects.requireNonNull(paths.get(on));
-        on.shard().dispatch(() -> writes.forEach(each -> path.begin(each, request)), () -> writes
-                .forEach(each -> each.refuse(Errors.REQUEST_TIMED_OUT, "The broker is overloaded.")));
+    /** The appends of a request on one shard, in the request's order. */
+    private record ShardWrites(ShardReplicas on, WritePath path, ApiRequest<ProduceRequestData> request,
+            List<PartitionAppend> writes) implements Runnable {
+        void dispatch() {
+            request.connection().uses(on.shard());
+            on.shard().dispatch(this,
+                    () -> writes.forEach(each -> each.refuse(Errors.REQUEST_TIMED_OUT, "The broker is overloaded.")));
+        }
+
+        @Override
+        public void run() {
+            for (int i = 0; i < writes.size(); i++)
+                path.begin(writes.get(i), request);
+        }
     }
 }

@@ -66,8 +66,8 @@ final class ProduceRequestState {
     /** Whether the request has a transactional batch but no transactional id, so that it cannot be authorized. */
     private final boolean lacksTransactionalId;
     private final long heldMs;
-    private final List<TopicAppends> topics = new ArrayList<>();
-    private final List<PartitionAppend> open = new ArrayList<>();
+    private final List<TopicAppends> topics = new ArrayList<>(1);
+    private final List<PartitionAppend> open = new ArrayList<>(1);
     private final Countdown left;
     private final Countdown unwritten;
     private final long arrivedMs;
@@ -91,8 +91,8 @@ final class ProduceRequestState {
         for (TopicProduceData topic : request.body().topicData()) {
             List<PartitionAppend> writes = new ArrayList<>(topic.partitionData().size());
             TopicImage topicImage = findTopic(image, topic);
-            for (PartitionProduceData each : topic.partitionData())
-                writes.add(write(topicImage, each));
+            for (int i = 0; i < topic.partitionData().size(); i++)
+                writes.add(write(topicImage, topic.partitionData().get(i)));
             topics.add(new TopicAppends(topic, writes));
         }
         left = new Countdown(open.size(), this::respond);
@@ -226,11 +226,12 @@ final class ProduceRequestState {
         LeaderHints hints = new LeaderHints(
                 new ClusterView(images.get(), request.connection().listenerName()));
         ProduceResponseData response = new ProduceResponseData();
-        for (TopicAppends topic : topics) {
+        for (int t = 0; t < topics.size(); t++) {
+            TopicAppends topic = topics.get(t);
             TopicProduceResponse result = new TopicProduceResponse().setName(topic.topic().name())
                     .setTopicId(topic.topic().topicId());
-            for (PartitionAppend append : topic.writes())
-                result.partitionResponses().add(toResponse(append, hints));
+            for (int p = 0; p < topic.writes().size(); p++)
+                result.partitionResponses().add(toResponse(topic.writes().get(p), hints));
             if (!topic.writes().isEmpty())
                 response.responses().add(result);
         }

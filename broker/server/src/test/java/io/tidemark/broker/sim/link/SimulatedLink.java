@@ -2,6 +2,7 @@ package io.tidemark.broker.sim.link;
 
 import io.tidemark.broker.net.link.BrokerLink;
 import io.tidemark.broker.net.link.RequestLink;
+import io.tidemark.common.wire.PooledFetchRequest;
 import io.tidemark.sim.ConnectionEvents;
 import io.tidemark.sim.SimulatedConnection;
 import io.tidemark.sim.SimulatedHost;
@@ -9,6 +10,7 @@ import io.tidemark.sim.SimulatedShard;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** A broker's connection to another one over the simulated network; behaves like {@link BrokerLink}. */
@@ -53,7 +55,15 @@ public final class SimulatedLink implements RequestLink, ConnectionEvents {
         if (!canSend())
             throw new IllegalStateException(this + " cannot send now");
         pending.add(response);
-        connection.send(new Request(version, request));
+        connection.send(new Request(version, request instanceof PooledFetchRequest pooled ? take(pooled) : request));
+    }
+
+    /** Returns a copy, and gives the request back to its sender as a real link does. */
+    private static FetchRequestData take(PooledFetchRequest request) {
+        FetchRequestData copy = request.duplicate();
+        copy.unknownTaggedFields().addAll(request.unknownTaggedFields());
+        request.recycle();
+        return copy;
     }
 
     @Override

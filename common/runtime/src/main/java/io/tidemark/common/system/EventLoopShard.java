@@ -42,6 +42,11 @@ public final class EventLoopShard implements Shard {
         }
     }
 
+    /** Each lookup of the bean makes streams and maps, and the first one loads many classes. */
+    private static final class Threads {
+        static final ThreadMXBean BEAN = ManagementFactory.getThreadMXBean();
+    }
+
     private final String name;
     private final EventLoop eventLoop;
     private final FaultHandler faults;
@@ -68,8 +73,7 @@ public final class EventLoopShard implements Shard {
 
     /** Returns the CPU time of a thread, or -1 if it is unknown. */
     public static long cpuNanos(Thread thread) {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        return threads.isThreadCpuTimeSupported() ? threads.getThreadCpuTime(thread.threadId()) : -1;
+        return Threads.BEAN.isThreadCpuTimeSupported() ? Threads.BEAN.getThreadCpuTime(thread.threadId()) : -1;
     }
 
     /** Returns how many tasks and timers have run. Safe on any thread. */

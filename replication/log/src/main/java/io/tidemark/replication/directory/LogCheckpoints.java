@@ -113,11 +113,11 @@ final class LogCheckpoints {
             if (known == null)
                 return false;
             int count = 0;
-            for (Map.Entry<TopicPartition, PartitionLog> each : logs.entrySet()) {
-                PartitionLog log = each.getValue();
-                if (!includes.test(log))
+            for (TopicPartition each : logs.keySet()) {
+                PartitionLog log = logs.get(each);
+                if (log == null || !includes.test(log))
                     continue;
-                Long then = known.get(each.getKey());
+                Long then = known.get(each);
                 if (then == null || then != offset.applyAsLong(log))
                     return false;
                 count++;

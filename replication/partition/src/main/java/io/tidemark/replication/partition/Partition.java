@@ -763,14 +763,12 @@ public final class Partition {
      */
     public boolean checkLag(boolean wasStalled) {
         context.shard().requireOwner(this);
-        guarded(() -> {
-            if (isOffline() || isLogHeld())
-                return;
+        if (!isOffline() && !isLogHeld()) {
             if (local.log().isOffline())
-                local.log().write();
+                guarded(local.log()::write);
             if (role instanceof Leader leader)
-                leader.checkLag(wasStalled);
-        });
+                guarded(() -> leader.checkLag(wasStalled));
+        }
         return role instanceof Leader leader && leader.isAnyBehind();
     }
 

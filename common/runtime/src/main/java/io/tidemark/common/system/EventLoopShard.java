@@ -7,6 +7,8 @@ import io.tidemark.common.port.FaultHandler;
 import io.tidemark.common.port.Shard;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -53,6 +55,13 @@ public final class EventLoopShard implements Shard {
     private final AtomicLong completedTasks = new AtomicLong();
     private final AtomicLong handovers = new AtomicLong();
     private volatile double utilization;
+
+    /**
+     * The tasks that the shard has submitted to itself, which are most. The loop gets the same call to run the next one
+     * for each of them, so none needs a guard of its own, and the loop's queue bounds this one.
+     */
+    private final Deque<Runnable> ownTasks = new ArrayDeque<>();
+    private final GuardedTask runOwnTask = new GuardedTask(() -> ownTasks.remove().run(), this, false);
 
     /**
      * The loop's thread, cached by its first call of {@link #inShard}; a racy read returns it or null. Saves three
@@ -104,11 +113,14 @@ public final class EventLoopShard implements Shard {
 
     @Override
     public void execute(Runnable task) {
+        boolean isOwn = inShard();
         try {
-            eventLoop.execute(guard(task));
+            eventLoop.execute(isOwn ? runOwnTask : guard(task));
         } catch (RejectedExecutionException e) {
             throw rejection(e);
         }
+        if (isOwn)
+            ownTasks.add(task);
     }
 
     @Override

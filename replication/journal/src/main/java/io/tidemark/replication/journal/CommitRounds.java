@@ -78,6 +78,7 @@ final class CommitRounds {
     private final Clock clock;
     private final DiskThreads threads;
     private final Executor thread;
+    private final Runnable round = this::run;
     private final Queue<LogTail> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isRunning = new AtomicBoolean();
     /** The bytes of the commits that were taken and have not completed. */
@@ -102,7 +103,7 @@ final class CommitRounds {
     /** Has a round run, also without commits. */
     void start() {
         if (!isRunning.get() && isRunning.compareAndSet(false, true))
-            thread.execute(this::run);
+            thread.execute(round);
     }
 
     private void run() {

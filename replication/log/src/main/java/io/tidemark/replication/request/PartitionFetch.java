@@ -26,6 +26,11 @@ public record PartitionFetch(FetchReader reader, long fetchOffset, int leaderEpo
         return sendOffset != NOT_PIPELINED;
     }
 
+    /** Returns the offset at which the read begins. */
+    public long readOffset() {
+        return isPipelined() ? sendOffset : fetchOffset;
+    }
+
     public PartitionFetch withSendOffset(long offset) {
         return new PartitionFetch(reader, fetchOffset, leaderEpoch, lastFetchedEpoch, maxBytes, offset);
     }

@@ -217,12 +217,17 @@ public final class ShardFetchSession {
             // An error or a divergence concerns the position that the follower has reported.
             long offset = result.isUrgent() ? fetch.fetchOffset() : sendOffset;
             LogRegion records = result.records();
-            if (records != null && isPipelined())
+            boolean mustReadAgain;
+            if (records != null && isPipelined()) {
                 sendOffset = records.endOffset();
-            else
+                // At the end of the log, the next append wakes it.
+                mustReadAgain = result.rest() != FetchedPartition.Rest.NONE;
+            } else {
                 awaitsNewPosition = hasDataOrError && result.error() == Errors.NONE
                         && fetch.reader() instanceof FetchReader.Follower;
-            if (hasDataOrError && !awaitsNewPosition)
+                mustReadAgain = hasDataOrError && !awaitsNewPosition;
+            }
+            if (mustReadAgain)
                 enqueue(this);
             if (partition != null)
                 countSent(partition, offset, result.bytes());
@@ -410,7 +415,7 @@ public final class ShardFetchSession {
         if (isAnyPassedOver)
             moveServedToBack();
         responseSizes.add(foundBytes);
-        List<PartitionResult> answers = new ArrayList<>(0);
+        List<PartitionResult> answers = read.isEmpty() ? List.of() : new ArrayList<>(0);
         for (int i = 0; i < read.size(); i++) {
             SessionPartition partition = read.get(i);
             partition.isRead = false;

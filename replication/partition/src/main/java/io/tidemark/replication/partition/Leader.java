@@ -321,6 +321,8 @@ final class Leader implements PartitionRole, IsrTracker.Listener {
 
     /** Writers wait for the members of the ISR, so their records are loaded before those of backfills. */
     private FetchedPartition readForFollower(PartitionFetch fetch, int brokerId, boolean atLeastOneBatch) {
+        if (fetch.readOffset() == local.log().logEndOffset())
+            return PartitionReads.readAtEnd(local, fetch);
         if (!isr.isMember(brokerId))
             return PartitionReads.read(local, fetch, atLeastOneBatch);
         FetchedPartition read = PartitionReads.read(local, fetch, atLeastOneBatch,

@@ -592,9 +592,7 @@ public final class Partition {
     /** Serves a new fetch. A follower's fetch also updates its progress. */
     public FetchedPartition fetch(PartitionFetch fetch, boolean atLeastOneBatch) {
         context.shard().requireOwner(this);
-        FetchedPartition fetched = serve(
-                now -> PartitionReads.serve(local, now, fetch, atLeastOneBatch, true),
-                FetchedPartition::failed);
+        FetchedPartition fetched = read(fetch, atLeastOneBatch, true);
         traffic.topic().fetched(fetched.error());
         return fetched;
     }
@@ -602,8 +600,19 @@ public final class Partition {
     /** Reads again for a pending fetch. */
     public FetchedPartition fetchAgain(PartitionFetch fetch, boolean atLeastOneBatch) {
         context.shard().requireOwner(this);
-        return serve(now -> PartitionReads.serve(local, now, fetch, atLeastOneBatch, false),
-                FetchedPartition::failed);
+        return read(fetch, atLeastOneBatch, false);
+    }
+
+    /** As {@link #serve}, without the closure: each replicated record is followed by several reads. */
+    private FetchedPartition read(PartitionFetch fetch, boolean atLeastOneBatch, boolean isNew) {
+        if (role instanceof Offline(Errors error))
+            return FetchedPartition.failed(error);
+        try {
+            return PartitionReads.serve(local, role, fetch, atLeastOneBatch, isNew);
+        } catch (LogOfflineException e) {
+            goOffline(e);
+            return FetchedPartition.failed(e.error());
+        }
     }
 
     /**

@@ -106,6 +106,15 @@ final class PartitionReads {
         }
     }
 
+    /** As {@link #read}, for a follower at the end of the log, whose read needs no file. */
+    static FetchedPartition readAtEnd(LocalReplica local, PartitionFetch fetch) {
+        try {
+            return readCached(local, fetch, false);
+        } catch (DamagedLogException e) {
+            return damaged(local, fetch, e.damage());
+        }
+    }
+
     private static FetchedPartition readCached(LocalReplica local, PartitionFetch fetch,
             boolean atLeastOneBatch) throws DamagedLogException {
         PartitionLog log = local.log();
@@ -123,7 +132,7 @@ final class PartitionReads {
     private static FetchedPartition readAll(LocalReplica local, PartitionFetch fetch, long end,
             boolean atLeastOneBatch) throws DamagedLogException {
         PartitionLog log = local.log();
-        long offset = fetch.isPipelined() ? fetch.sendOffset() : fetch.fetchOffset();
+        long offset = fetch.readOffset();
         // Under load most partitions of a follower's session find the response full, and need no lookup for that.
         if (fetch.maxBytes() == 0 && !atLeastOneBatch && offset < end && offset >= log.logStartOffset())
             return answer(local, fetch, end, Nothing.BATCH_TOO_LARGE);

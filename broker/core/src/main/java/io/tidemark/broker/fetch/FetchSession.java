@@ -154,10 +154,10 @@ public final class FetchSession {
     private void put(FetchKey key, TopicIdPartition partition, PartitionFetch fetch) {
         unresolved.remove(key);
         ShardPart part = partOn(replicas.of(partition.topicPartition()));
-        ResolvedPartition now = new ResolvedPartition(partition, part);
-        if (!now.equals(resolved.get(key))) {
+        ResolvedPartition before = resolved.get(key);
+        if (before == null || !before.id().equals(partition) || !before.part().equals(part)) {
             take(key);
-            resolved.put(key, now);
+            resolved.put(key, new ResolvedPartition(partition, part));
             part.size++;
             keys.put(partition, key);
         }

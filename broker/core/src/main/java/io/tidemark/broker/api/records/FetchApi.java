@@ -4,7 +4,6 @@ import io.tidemark.broker.access.TopicNames;
 import io.tidemark.broker.api.AccessRule;
 import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.ApiRequest;
-import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.api.ConnectionObserver;
 import io.tidemark.broker.fetch.ConnectionFetches;
 import io.tidemark.broker.fetch.ConnectionFetches.RegisteredSession;
@@ -52,7 +51,7 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
     private static final short FIRST_WITH_IDS = 13;
     private static final short FIRST_WITH_REPLICA_STATE = 15;
     private static final byte READ_UNCOMMITTED = 0;
-    private static final byte READ_COMMITTED = 1;
+    static final byte READ_COMMITTED = 1;
 
     /** Longer rack names are ignored, since a session keeps its consumer's rack in memory. */
     private static final int MAX_RACK_CHARS = 255;
@@ -330,12 +329,8 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
         }
 
         private void respond(List<SessionResult> answers) {
-            ClusterView view = new ClusterView(images.get(), request.connection().listenerName());
-            int replica = replicaId(request);
-            FetchResponseBuilder builder = new FetchResponseBuilder(view, request.version(),
-                    replica >= 0 || replica == FetchRequest.DEBUGGING_CONSUMER_ID,
-                    body.isolationLevel() == READ_COMMITTED, fetches.newResponse());
-            FetchResponseData response = builder.build(sessionId, answers);
+            FetchResponseData response = new FetchResponseBuilder(images.get(), request, fetches.newResponse())
+                    .build(sessionId, answers);
             if (session != null)
                 ShardHints.addTo(response, body, session);
             complete(PipelineFields.answer(body, response, answers));

@@ -1,10 +1,12 @@
 package io.tidemark.broker.api.records;
 
+import io.tidemark.broker.api.ApiRequest;
 import io.tidemark.broker.api.ClusterView;
 import io.tidemark.broker.api.LeaderHints;
 import io.tidemark.broker.fetch.FetchKey;
 import io.tidemark.broker.fetch.FetchSession.SessionResult;
 import io.tidemark.broker.net.SegmentRegion;
+import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import io.tidemark.common.wire.PooledFetchResponse;
@@ -17,11 +19,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.FetchRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the response to a Fetch of one version. Not thread-safe. */
@@ -31,25 +35,24 @@ final class FetchResponseBuilder {
     private static final short FIRST_WITH_ENDPOINTS = 16;
     private static final long NO_OFFSET = -1;
 
-    private final ClusterView view;
-    private final short version;
+    private final ClusterImage image;
+    private final ApiRequest<FetchRequestData> request;
     private final boolean isForBroker;
-    private final boolean isReadCommitted;
     private final PooledFetchResponse response;
-    private final LeaderHints hints;
+
+    /** Null until a partition names its leader. */
+    private @Nullable LeaderHints hints;
 
     /** The topics of a consumer's response, once there is more than one. */
     private @Nullable Map<FetchKey, FetchableTopicResponse> topics;
 
     /** @param response an empty one, to be filled */
-    FetchResponseBuilder(ClusterView view, short version, boolean isForBroker, boolean isReadCommitted,
-            PooledFetchResponse response) {
-        this.view = view;
-        this.version = version;
-        this.isForBroker = isForBroker;
-        this.isReadCommitted = isReadCommitted;
+    FetchResponseBuilder(ClusterImage image, ApiRequest<FetchRequestData> request, PooledFetchResponse response) {
+        this.image = image;
+        this.request = request;
         this.response = response;
-        hints = new LeaderHints(view);
+        int replica = FetchApi.replicaId(request);
+        isForBroker = replica >= 0 || replica == FetchRequest.DEBUGGING_CONSUMER_ID;
     }
 
     /** A broker gets the partitions in the order of the answers. A consumer gets each topic once, as some clients need. */
@@ -59,6 +62,8 @@ final class FetchResponseBuilder {
             SessionResult each = answers.get(i);
             fill(response.addPartition(topicOf(each.key())), each.key(), each.partition(), each.exists());
         }
+        if (hints == null)
+            return response;
         for (LeaderHints.Endpoint each : hints.endpoints())
             response.nodeEndpoints().add(new FetchResponseData.NodeEndpoint().setNodeId(each.nodeId())
                     .setHost(each.address().getHost())
@@ -106,7 +111,7 @@ final class FetchResponseBuilder {
 
     private @Nullable List<FetchResponseData.AbortedTransaction> aborted(FetchedPartition fetched) {
         boolean isRequested = fetched.error() == Errors.NONE && !fetched.isRedirected() && !isForBroker
-                && isReadCommitted;
+                && request.body().isolationLevel() == FetchApi.READ_COMMITTED;
         if (!isRequested)
             return null;
         List<FetchResponseData.AbortedTransaction> result = new ArrayList<>();
@@ -117,25 +122,28 @@ final class FetchResponseBuilder {
     }
 
     private void addLeader(FetchKey key, PartitionData data) {
-        PartitionImage partition = version < FIRST_WITH_LEADERS ? null : findPartition(key);
+        PartitionImage partition = request.version() < FIRST_WITH_LEADERS ? null : findPartition(key);
         if (partition == null)
             return;
         data.setCurrentLeader(new FetchResponseData.LeaderIdAndEpoch().setLeaderId(partition.leader())
                 .setLeaderEpoch(partition.leaderEpoch()));
-        if (version >= FIRST_WITH_ENDPOINTS)
-            hints.add(partition);
+        if (request.version() < FIRST_WITH_ENDPOINTS)
+            return;
+        if (hints == null)
+            hints = new LeaderHints(new ClusterView(image, request.connection().listenerName()));
+        hints.add(partition);
     }
 
     private @Nullable PartitionImage findPartition(FetchKey key) {
-        TopicImage topic = key.topicId().equals(Uuid.ZERO_UUID) ? view.image().topics().topic(key.topic())
-                : view.image().topics().topic(key.topicId());
+        TopicImage topic = key.topicId().equals(Uuid.ZERO_UUID) ? image.topics().topic(key.topic())
+                : image.topics().topic(key.topicId());
         return topic == null || key.partition() < 0 || key.partition() >= topic.partitions().size() ? null
                 : topic.partitions().get(key.partition());
     }
 
     /** Older clients do not support KAFKA_STORAGE_ERROR (KIP-112). */
     private Errors forVersion(Errors error) {
-        return error == Errors.KAFKA_STORAGE_ERROR && version < FIRST_WITH_STORAGE_ERROR
+        return error == Errors.KAFKA_STORAGE_ERROR && request.version() < FIRST_WITH_STORAGE_ERROR
                 ? Errors.NOT_LEADER_OR_FOLLOWER
                 : error;
     }

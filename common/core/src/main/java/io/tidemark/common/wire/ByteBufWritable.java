@@ -10,6 +10,7 @@ import org.apache.kafka.common.protocol.Writable;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.UnalignedMemoryRecords;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Receives what the generated messages write. Everything except records is written to one buffer, the head; records
@@ -18,11 +19,12 @@ import org.apache.kafka.common.record.internal.UnalignedMemoryRecords;
  * thread.
  */
 final class ByteBufWritable implements Writable {
-    private record Cut(int headIndex, SendPart records) {}
+    private static final int PARTS_WITH_ONE_REGION = 3;
 
     private final ByteBuf head;
-    private List<Cut> cuts = List.of();
-    private long recordBytes;
+
+    /** The pieces of the head up to its reader index, and the records after each; null without records. */
+    private @Nullable List<SendPart> parts;
 
     ByteBufWritable(ByteBuf head) {
         this.head = head;
@@ -110,12 +112,18 @@ final class ByteBufWritable implements Writable {
         if (records.sizeInBytes() == 0 && !(records instanceof RecordsRegion)) {
             return;
         }
-        if (cuts.isEmpty()) {
-            cuts = new ArrayList<>(1);
-        }
         SendPart part = part(records);
-        cuts.add(new Cut(head.writerIndex(), part));
-        recordBytes += part.sizeInBytes();
+        if (parts == null) {
+            parts = new ArrayList<>(PARTS_WITH_ONE_REGION);
+        }
+        cutHead(parts);
+        parts.add(part);
+    }
+
+    private void cutHead(List<SendPart> into) {
+        if (head.isReadable()) {
+            into.add(new SendPart.Bytes(head.readRetainedSlice(head.readableBytes())));
+        }
     }
 
     private static SendPart part(BaseRecords records) {
@@ -131,30 +139,24 @@ final class ByteBufWritable implements Writable {
 
     /** Everything written so far, records included, in bytes. */
     long sizeInBytes() {
-        return head.readableBytes() + recordBytes;
+        return head.readableBytes() + (parts == null ? 0 : OutgoingFrame.sizeOf(parts));
     }
 
-    /** The parts, in order. They take over the head, which is freed when all of them are released. */
-    List<SendPart> parts() {
-        if (cuts.isEmpty()) {
-            return List.of(new SendPart.Bytes(head));
+    /** Returns the frame. Its parts take over the head, which is freed when all of them are released. */
+    OutgoingFrame finish() {
+        if (parts == null) {
+            return new OutgoingFrame(List.of(new SendPart.Bytes(head)));
         }
-        List<SendPart> parts = new ArrayList<>(2 * cuts.size() + 1);
-        int from = head.readerIndex();
-        for (int i = 0; i < cuts.size(); i++) {
-            Cut cut = cuts.get(i);
-            addHead(parts, from, cut.headIndex);
-            parts.add(cut.records);
-            from = cut.headIndex;
-        }
-        addHead(parts, from, head.writerIndex());
+        cutHead(parts);
         head.release();
-        return parts;
+        return new OutgoingFrame(parts);
     }
 
-    private void addHead(List<SendPart> parts, int from, int to) {
-        if (to > from) {
-            parts.add(new SendPart.Bytes(head.retainedSlice(from, to - from)));
+    /** Frees the head instead of finishing the frame. The caller keeps the regions. */
+    void discard() {
+        if (parts != null) {
+            parts.stream().filter(SendPart.Bytes.class::isInstance).forEach(SendPart::release);
         }
+        head.release();
     }
 }

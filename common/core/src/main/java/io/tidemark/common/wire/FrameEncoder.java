@@ -21,14 +21,14 @@ final class FrameEncoder {
         header.addSize(size, cache, headerVersion);
         body.addSize(size, cache, version);
         ByteBuf head = buffers.apply(Framer.PREFIX_BYTES + headSize(body, size));
+        ByteBufWritable out = new ByteBufWritable(head);
         try {
-            head.writeInt(size.totalSize());
-            ByteBufWritable out = new ByteBufWritable(head);
+            out.writeInt(size.totalSize());
             header.write(out, cache, headerVersion);
             body.write(out, cache, version);
             return checked(out, size.totalSize());
         } catch (RuntimeException e) {
-            head.release();
+            out.discard();
             throw e;
         }
     }
@@ -40,14 +40,15 @@ final class FrameEncoder {
      */
     static <M extends Message> OutgoingFrame encodePlain(ByteBuf head, PlainFormat<M> format, M body,
             short version) {
+        int lengthIndex = head.readerIndex();
+        ByteBufWritable out = new ByteBufWritable(head);
         try {
-            ByteBufWritable out = new ByteBufWritable(head);
             out.writeNoTags();
             format.write(body, version, out);
-            head.setInt(head.readerIndex(), Math.toIntExact(out.sizeInBytes() - Framer.PREFIX_BYTES));
-            return new OutgoingFrame(out.parts());
+            head.setInt(lengthIndex, Math.toIntExact(out.sizeInBytes() - Framer.PREFIX_BYTES));
+            return out.finish();
         } catch (RuntimeException e) {
-            head.release();
+            out.discard();
             throw e;
         }
     }
@@ -69,6 +70,6 @@ final class FrameEncoder {
             throw new IllegalStateException(
                     "a frame of " + written + " bytes was announced as " + announced);
         }
-        return new OutgoingFrame(out.parts());
+        return out.finish();
     }
 }

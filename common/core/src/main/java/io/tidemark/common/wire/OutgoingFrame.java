@@ -9,6 +9,10 @@ import java.util.List;
 public record OutgoingFrame(List<SendPart> parts) {
     /** The size of all parts, the length prefix included, in bytes. */
     public long sizeInBytes() {
+        return sizeOf(parts);
+    }
+
+    static long sizeOf(List<SendPart> parts) {
         long size = 0;
         for (int i = 0; i < parts.size(); i++) {
             size += parts.get(i).sizeInBytes();

@@ -211,6 +211,17 @@ final class ByteBufReadable implements Readable {
         return Readable.super.readUnknownTaggedField(fields, tag, size);
     }
 
+    /** Reads the content of a tagged field, and returns true, if it is that of {@code likely}. */
+    boolean readIfEqual(int tag, int size, RawTaggedField likely) {
+        requireLength(size);
+        boolean isEqual = tag == likely.tag() && size == likely.size();
+        for (int i = 0; isEqual && i < size; i++)
+            isEqual = buf.getByte(index + i) == likely.data()[i];
+        if (isEqual)
+            advance(size);
+        return isEqual;
+    }
+
     @Override
     public int readUnsignedVarint() {
         int value = 0;

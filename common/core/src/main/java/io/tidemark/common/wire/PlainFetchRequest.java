@@ -86,7 +86,7 @@ enum PlainFetchRequest implements PlainFormat<FetchRequestData> {
     }
 
     /** Reads a request of {@link #VERSION}; returns false as soon as it turns out not to be plain. */
-    static boolean read(ByteBufReadable in, PooledFetchRequest into) {
+    static boolean read(ByteBufReadable in, RecentTags recent, PooledFetchRequest into) {
         into.setMaxWaitMs(in.readInt()).setMinBytes(in.readInt()).setMaxBytes(in.readInt())
                 .setIsolationLevel(in.readByte()).setSessionId(in.readInt()).setSessionEpoch(in.readInt());
         for (int topics = in.readCompactLength(); topics > 0; topics--) {
@@ -95,7 +95,7 @@ enum PlainFetchRequest implements PlainFormat<FetchRequestData> {
         }
         boolean hasNoForgottenTopics = in.readCompactLength() == 0;
         boolean hasNoRack = hasNoForgottenTopics && in.readCompactLength() == 0;
-        return hasNoRack && readTags(in, into);
+        return hasNoRack && readTags(in, recent, into);
     }
 
     private static boolean readTopic(ByteBufReadable in, PooledFetchRequest into) {
@@ -111,12 +111,12 @@ enum PlainFetchRequest implements PlainFormat<FetchRequestData> {
         return in.readNoTags();
     }
 
-    private static boolean readTags(ByteBufReadable in, PooledFetchRequest into) {
+    private static boolean readTags(ByteBufReadable in, RecentTags recent, PooledFetchRequest into) {
         int tags = in.readUnsignedVarint();
         if (tags == 0 || tags > 2 || in.readUnsignedVarint() != REPLICA_STATE_TAG
                 || in.readUnsignedVarint() != REPLICA_STATE_BYTES)
             return false;
         into.replicaState().setReplicaId(in.readInt()).setReplicaEpoch(in.readLong());
-        return in.readNoTags() && (tags == 1 || PlainFormat.readUnknownTag(in, into, REPLICA_STATE_TAG));
+        return in.readNoTags() && (tags == 1 || recent.read(in, into, REPLICA_STATE_TAG));
     }
 }

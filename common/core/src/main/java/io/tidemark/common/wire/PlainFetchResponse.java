@@ -85,14 +85,14 @@ enum PlainFetchResponse implements PlainFormat<FetchResponseData> {
     }
 
     /** Reads a response of a version that it {@link #knows}; returns false as soon as it turns out not to be plain. */
-    static boolean read(ByteBufReadable in, PooledFetchResponse into) {
+    static boolean read(ByteBufReadable in, RecentTags recent, PooledFetchResponse into) {
         into.setThrottleTimeMs(in.readInt()).setErrorCode(in.readShort()).setSessionId(in.readInt());
         for (int topics = in.readCompactLength(); topics > 0; topics--) {
             if (!readTopic(in, into))
                 return false;
         }
         int tags = in.readUnsignedVarint();
-        return tags == 0 || (tags == 1 && PlainFormat.readUnknownTag(in, into, NODE_ENDPOINTS_TAG));
+        return tags == 0 || (tags == 1 && recent.read(in, into, NODE_ENDPOINTS_TAG));
     }
 
     private static boolean readTopic(ByteBufReadable in, PooledFetchResponse into) {

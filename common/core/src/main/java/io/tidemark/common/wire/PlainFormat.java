@@ -47,13 +47,4 @@ interface PlainFormat<M extends Message> {
         out.writeUnsignedVarint(field.size());
         out.writeByteArray(field.data());
     }
-
-    /** Reads the last tagged field of a message; returns false if kafka-clients knows it. */
-    static boolean readUnknownTag(ByteBufReadable in, Message into, int lastKnownTag) {
-        int tag = in.readUnsignedVarint();
-        if (tag <= lastKnownTag)
-            return false;
-        in.readUnknownTaggedField(into.unknownTaggedFields(), tag, in.readUnsignedVarint());
-        return true;
-    }
 }

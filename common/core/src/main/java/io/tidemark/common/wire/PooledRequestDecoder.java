@@ -17,6 +17,7 @@ public final class PooledRequestDecoder {
 
     private final RequestDecoder general;
     private final MessagePool<PooledFetchRequest> pool = PooledFetchRequest.newPool();
+    private final RecentTags tags = new RecentTags();
     private final ByteBufReadable in;
 
     public PooledRequestDecoder(RequestDecoder general) {
@@ -37,9 +38,9 @@ public final class PooledRequestDecoder {
                     || !general.serves(ApiKeys.FETCH, PlainFetchRequest.VERSION))
                 return null;
             PooledFetchRequest fetch = pool.take();
-            if (readHeader(fetch.header()) && PlainFetchRequest.read(in, fetch))
+            if (readHeader(fetch.header()) && PlainFetchRequest.read(in, tags, fetch))
                 return new DecodedRequest.Request(ApiKeys.FETCH, fetch.header(), fetch,
-                        in.values() * WireLimits.RETAINED_BYTES_PER_VALUE, false);
+                        in.values() * WireLimits.RETAINED_BYTES_PER_VALUE, /* usesFrame= */ false);
             fetch.recycle();
             return null;
         } catch (MalformedFrame reportedByTheGeneralDecoder) {

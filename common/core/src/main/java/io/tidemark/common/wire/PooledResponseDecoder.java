@@ -14,6 +14,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 public final class PooledResponseDecoder {
     private final ResponseDecoder general;
     private final MessagePool<PooledFetchResponse> pool = PooledFetchResponse.newPool();
+    private final RecentTags tags = new RecentTags();
     private final ByteBufReadable in;
 
     public PooledResponseDecoder(WireLimits limits) {
@@ -33,7 +34,8 @@ public final class PooledResponseDecoder {
         try {
             Framer.checked(frame.readableBytes(), in.limits());
             in.restart(frame).skip(Integer.BYTES); // the correlation id
-            return PlainFetchResponse.knows(version) && in.readNoTags() && PlainFetchResponse.read(in, into);
+            return PlainFetchResponse.knows(version) && in.readNoTags()
+                    && PlainFetchResponse.read(in, tags, into);
         } catch (MalformedFrame reportedByTheGeneralDecoder) {
             return false;
         }

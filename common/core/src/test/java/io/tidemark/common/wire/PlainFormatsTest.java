@@ -213,6 +213,7 @@ class PlainFormatsTest {
         usually(() -> fetch.setForgottenTopicsData(List.of()));
         usually(() -> fetch.replicaState().setReplicaId(random.nextInt(100)));
         usuallyUntagged(fetch.replicaState());
+        sometimesAddSmallTag(fetch);
         for (FetchRequestData.FetchTopic topic : fetch.topics()) {
             usuallyUntagged(topic);
             for (FetchRequestData.FetchPartition each : topic.partitions()) {
@@ -227,6 +228,7 @@ class PlainFormatsTest {
     private FetchResponseData fetched(MessageVersion of) {
         FetchResponseData response = (FetchResponseData) messages.next(of);
         usually(() -> response.nodeEndpoints().clear());
+        sometimesAddSmallTag(response);
         for (FetchResponseData.FetchableTopicResponse topic : response.responses()) {
             usuallyUntagged(topic);
             for (FetchResponseData.PartitionData each : topic.partitions()) {
@@ -256,6 +258,12 @@ class PlainFormatsTest {
             }
         }
         return response;
+    }
+
+    private void sometimesAddSmallTag(Message message) {
+        byte[] data = random.nextBoolean() ? new byte[0] : new byte[] {(byte) random.nextInt(4)};
+        if (random.nextInt(3) == 0)
+            message.unknownTaggedFields().add(new RawTaggedField(10_000_000 + random.nextInt(2), data));
     }
 
     private void usuallyUntagged(Message struct) {

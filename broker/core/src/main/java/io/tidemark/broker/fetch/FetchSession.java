@@ -74,8 +74,8 @@ public final class FetchSession {
         /** The number of partitions after {@code changes} are applied. */
         private int size;
 
-        /** The fetch that waits for its answer. */
-        private @Nullable FetchRound awaitedBy;
+        /** Whether the current fetch waits for its answer. */
+        private boolean isAwaited;
 
         ShardPart(ShardReplicas on) {
             this.on = on;
@@ -98,15 +98,9 @@ public final class FetchSession {
 
         private void onFound(List<PartitionResult> found) {
             if (shard.inShard())
-                answer(found);
+                rounds.answered(this, found);
             else
-                run(shard, () -> answer(found));
-        }
-
-        private void answer(List<PartitionResult> found) {
-            FetchRound round = Objects.requireNonNull(awaitedBy);
-            awaitedBy = null;
-            round.answered(found);
+                run(shard, () -> rounds.answered(this, found));
         }
     }
 
@@ -125,8 +119,8 @@ public final class FetchSession {
     private final SequencedMap<FetchKey, PartitionFetch> wanted = new LinkedHashMap<>();
     private final List<ShardPart> parts = new ArrayList<>(1);
     private final MemoryAccount memory;
+    private final FetchRounds rounds = new FetchRounds();
     private long bytes = SESSION_BYTES;
-    private @Nullable FetchRound current;
     private boolean isClosed;
 
     FetchSession(Shard shard, ReplicaHost replicas, TopicResolver topics, MemoryBudget budget) {
@@ -241,47 +235,55 @@ public final class FetchSession {
     // ---- fetches
 
     /**
-     * A fetch in progress over all shards. A part on the session's own shard may answer during any call to it, and the
-     * last answer may begin the next fetch. So each step asks whether a part still belongs to this one.
+     * Takes one fetch after the other over all shards. A part on the session's own shard may answer during any call to it,
+     * and the last answer may begin the next fetch. So each loop over the parts checks that its fetch is still current.
      */
-    private final class FetchRound {
-        private final Consumer<List<SessionResult>> done;
-        private final List<SessionResult> answers = new ArrayList<>(0);
-        private final FetchParams fetchParams;
+    private final class FetchRounds {
+        /** The number of the current fetch. */
+        private long current;
+
+        /** Null between two fetches. */
+        private @Nullable Consumer<List<SessionResult>> done;
+        private List<SessionResult> answers = List.of();
+        private int maxBytes;
         private int awaitedParts;
         private boolean isForced;
 
-        FetchRound(FetchParams fetchParams, Consumer<List<SessionResult>> done) {
-            this.fetchParams = fetchParams;
-            this.done = done;
-        }
-
-        void begin() {
+        /** @param failed the results that need no shard */
+        void begin(FetchParams params, List<SessionResult> failed, Consumer<List<SessionResult>> whenDone) {
+            long round = ++current;
+            done = whenDone;
+            answers = failed;
+            maxBytes = params.maxBytes();
+            isForced = false;
             for (int i = 0; i < parts.size(); i++) {
-                if (parts.get(i).size > 0) {
-                    parts.get(i).awaitedBy = this;
+                parts.get(i).isAwaited = parts.get(i).size > 0;
+                if (parts.get(i).isAwaited)
                     awaitedParts++;
-                } else
+                else
                     applyChanges(parts.get(i));
             }
-            FetchParams each = fetchParams.splitOver(awaitedParts);
+            FetchParams each = params.splitOver(awaitedParts);
             if (awaitedParts == 0)
                 finish();
-            for (int i = 0; i < parts.size(); i++) {
-                if (awaits(parts.get(i)))
+            for (int i = 0; i < parts.size() && isRunning(round); i++) {
+                if (parts.get(i).isAwaited)
                     parts.get(i).fetch(isForced ? each.withoutWait() : each);
             }
         }
 
-        private boolean awaits(ShardPart part) {
-            return !isClosed && equals(part.awaitedBy);
+        private boolean isRunning(long round) {
+            return done != null && round == current;
         }
 
-        private void answered(List<PartitionResult> found) {
+        private void answered(ShardPart part, List<PartitionResult> found) {
             if (isClosed) {
                 found.forEach(each -> each.data().release());
                 return;
             }
+            part.isAwaited = false;
+            if (answers.isEmpty() && !found.isEmpty())
+                answers = new ArrayList<>(found.size());
             for (int i = 0; i < found.size(); i++)
                 add(found.get(i));
             if (--awaitedParts == 0)
@@ -311,17 +313,21 @@ public final class FetchSession {
             if (isForced)
                 return;
             isForced = true;
-            for (int i = 0; i < parts.size(); i++) {
-                if (awaits(parts.get(i)))
+            long round = current;
+            for (int i = 0; i < parts.size() && isRunning(round); i++) {
+                if (parts.get(i).isAwaited)
                     onShardOf(parts.get(i), parts.get(i).completeThere);
             }
         }
 
         private void finish() {
-            current = null;
-            if (parts.size() > 1 && bytesOfAnswers() > fetchParams.maxBytes())
+            if (parts.size() > 1 && bytesOfAnswers() > maxBytes)
                 withholdExcess();
-            done.accept(answers);
+            Consumer<List<SessionResult>> receiver = Objects.requireNonNull(done);
+            List<SessionResult> results = answers;
+            done = null;
+            answers = List.of();
+            receiver.accept(results);
         }
 
         private long bytesOfAnswers() {
@@ -355,8 +361,8 @@ public final class FetchSession {
         }
 
         private int limitOf(FetchReader reader) {
-            return reader instanceof FetchReader.Consumer ? fetchParams.maxBytes()
-                    : Math.max(fetchParams.maxBytes(), MIN_FOLLOWER_LIMIT_BYTES);
+            return reader instanceof FetchReader.Consumer ? maxBytes
+                    : Math.max(maxBytes, MIN_FOLLOWER_LIMIT_BYTES);
         }
 
         private SessionResult withhold(SessionResult result) {
@@ -384,15 +390,11 @@ public final class FetchSession {
      * @param done called once with the partitions that have changed, unless the session is closed first
      */
     public void fetch(FetchParams fetchParams, Consumer<List<SessionResult>> done) {
-        if (current != null)
+        if (rounds.done != null)
             throw new IllegalStateException("concurrent fetches in one session");
         memory.set(bytes);
         List<SessionResult> failed = resolveAgain();
-        FetchRound begun = new FetchRound(failed.isEmpty() ? fetchParams : fetchParams.withoutWait(), done);
-        if (!failed.isEmpty())
-            begun.answers.addAll(failed);
-        current = begun;
-        begun.begin();
+        rounds.begin(failed.isEmpty() ? fetchParams : fetchParams.withoutWait(), failed, done);
     }
 
     private List<SessionResult> resolveAgain() {
@@ -413,15 +415,14 @@ public final class FetchSession {
 
     /** Completes a waiting fetch with the records that are available now. */
     public void forceComplete() {
-        if (current != null)
-            current.forceComplete();
+        rounds.forceComplete();
     }
 
     /** Closes the session; a fetch in progress is not answered. */
     public void close() {
         isClosed = true;
         memory.close();
-        current = null;
+        rounds.done = null;
         for (ShardPart part : parts)
             onShardOf(part, part.shardFetchSession::close);
     }

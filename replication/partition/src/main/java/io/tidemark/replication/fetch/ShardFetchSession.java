@@ -87,6 +87,9 @@ public final class ShardFetchSession {
     private final class SessionPartition implements PendingFetch {
         private final TopicIdPartition id;
         private PartitionFetch fetch;
+
+        /** The same with the limit and the send offset of the last read, which the next one often has too. */
+        private PartitionFetch limited;
         private @Nullable Partition partition;
         private @Nullable FetchedPartition found;
         private long sentHighWatermark = NEVER_SENT;
@@ -115,6 +118,7 @@ public final class ShardFetchSession {
         SessionPartition(TopicIdPartition id, PartitionFetch fetch) {
             this.id = id;
             this.fetch = fetch;
+            limited = fetch;
             sendOffset = fetch.fetchOffset();
         }
 
@@ -174,7 +178,7 @@ public final class ShardFetchSession {
         }
 
         private FetchedPartition readFrom(Partition here, int limit) {
-            PartitionFetch limited = fetch.with(limit, isPipelined() ? sendOffset : fetch.sendOffset());
+            limited = limited.with(limit, isPipelined() ? sendOffset : fetch.sendOffset());
             return isNewPosition ? here.fetch(limited, foundBytes == 0)
                     : here.fetchAgain(limited, foundBytes == 0);
         }
@@ -258,6 +262,7 @@ public final class ShardFetchSession {
                 sentLogStartOffset = NEVER_SENT;
             }
             fetch = now;
+            limited = now;
             isNewPosition = true;
             awaitsNewPosition = false;
         }

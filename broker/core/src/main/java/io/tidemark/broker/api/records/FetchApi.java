@@ -19,6 +19,7 @@ import io.tidemark.broker.net.Responder;
 import io.tidemark.broker.replica.MetadataCache;
 import io.tidemark.common.port.Shard;
 import io.tidemark.common.task.AsyncSemaphore;
+import io.tidemark.common.wire.PooledFetchResponse;
 import io.tidemark.replication.fetch.ShardFetchSession.FetchParams;
 import io.tidemark.replication.request.ConsumerLocation;
 import io.tidemark.replication.request.FetchReader;
@@ -329,8 +330,9 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
         }
 
         private void respond(List<SessionResult> answers) {
-            FetchResponseData response = new FetchResponseBuilder(images.get(), request, fetches.newResponse())
-                    .build(sessionId, answers);
+            PooledFetchResponse response = fetches.newResponse();
+            FetchResponseBuilder.fill(response, request, answers, images.get());
+            response.setSessionId(sessionId);
             if (session != null)
                 ShardHints.addTo(response, body, session);
             complete(PipelineFields.answer(body, response, answers));

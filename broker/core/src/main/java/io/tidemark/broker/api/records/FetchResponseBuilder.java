@@ -28,89 +28,79 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the response to a Fetch of one version. Not thread-safe. */
+/** Builds the response to a Fetch of any version. Stateless. */
 final class FetchResponseBuilder {
     private static final short FIRST_WITH_LEADERS = 12;
     private static final short FIRST_WITH_STORAGE_ERROR = 6;
     private static final short FIRST_WITH_ENDPOINTS = 16;
     private static final long NO_OFFSET = -1;
 
-    private final ClusterImage image;
-    private final ApiRequest<FetchRequestData> request;
-    private final boolean isForBroker;
-    private final PooledFetchResponse response;
+    private FetchResponseBuilder() {}
 
-    /** Null until a partition names its leader. */
-    private @Nullable LeaderHints hints;
-
-    /** The topics of a consumer's response, once there is more than one. */
-    private @Nullable Map<FetchKey, FetchableTopicResponse> topics;
-
-    /** @param response an empty one, to be filled */
-    FetchResponseBuilder(ClusterImage image, ApiRequest<FetchRequestData> request, PooledFetchResponse response) {
-        this.image = image;
-        this.request = request;
-        this.response = response;
-        int replica = FetchApi.replicaId(request);
-        isForBroker = replica >= 0 || replica == FetchRequest.DEBUGGING_CONSUMER_ID;
-    }
-
-    /** A broker gets the partitions in the order of the answers. A consumer gets each topic once, as some clients need. */
-    FetchResponseData build(int sessionId, List<SessionResult> answers) {
-        response.setSessionId(sessionId);
+    /**
+     * Fills an empty response. A broker gets the partitions in the order of the answers. A consumer gets each topic once,
+     * as some clients need.
+     */
+    static void fill(PooledFetchResponse response, ApiRequest<FetchRequestData> request,
+            List<SessionResult> answers, ClusterImage image) {
+        Map<FetchKey, FetchableTopicResponse> topics = isOfBroker(request) || answers.size() < 2 ? null
+                : new HashMap<>();
+        LeaderHints hints = null;
         for (int i = 0; i < answers.size(); i++) {
             SessionResult each = answers.get(i);
-            fill(response.addPartition(topicOf(each.key())), each.key(), each.partition(), each.exists());
+            PartitionData data = response.addPartition(topicOf(each.key(), response, topics));
+            fill(data, request, each);
+            PartitionImage moved = namesLeader(request, each) ? findPartition(image, each.key()) : null;
+            if (moved == null)
+                continue;
+            data.currentLeader().setLeaderId(moved.leader()).setLeaderEpoch(moved.leaderEpoch());
+            if (hints == null)
+                hints = new LeaderHints(new ClusterView(image, request.connection().listenerName()));
+            hints.add(moved);
         }
-        if (hints == null)
-            return response;
-        for (LeaderHints.Endpoint each : hints.endpoints())
-            response.nodeEndpoints().add(new FetchResponseData.NodeEndpoint().setNodeId(each.nodeId())
-                    .setHost(each.address().getHost())
-                    .setPort(each.address().getPort())
-                    .setRack(each.rack().isEmpty() ? null : each.rack()));
-        return response;
+        if (hints != null && request.version() >= FIRST_WITH_ENDPOINTS)
+            addEndpoints(response, hints);
     }
 
-    private FetchableTopicResponse topicOf(FetchKey key) {
-        if (response.responses().isEmpty())
-            return addTopic(key);
-        FetchableTopicResponse last = response.responses().getLast();
-        if (last.topicId().equals(key.topicId()) && last.topic().equals(key.topic()))
+    private static boolean isOfBroker(ApiRequest<FetchRequestData> request) {
+        int replica = FetchApi.replicaId(request);
+        return replica >= 0 || replica == FetchRequest.DEBUGGING_CONSUMER_ID;
+    }
+
+    /** @param topics those of the response so far; null if a topic may appear again */
+    private static FetchableTopicResponse topicOf(FetchKey key, PooledFetchResponse response,
+            @Nullable Map<FetchKey, FetchableTopicResponse> topics) {
+        FetchableTopicResponse last = response.responses().isEmpty() ? null : response.responses().getLast();
+        if (last != null && last.topicId().equals(key.topicId()) && last.topic().equals(key.topic()))
             return last;
-        if (isForBroker)
-            return addTopic(key);
-        if (topics == null)
-            topics = new HashMap<>(Map.of(new FetchKey(last.topicId(), last.topic(), 0), last));
-        return topics.computeIfAbsent(new FetchKey(key.topicId(), key.topic(), 0), this::addTopic);
+        return topics == null ? addTopic(response, key)
+                : topics.computeIfAbsent(new FetchKey(key.topicId(), key.topic(), 0), _ -> addTopic(response, key));
     }
 
-    private FetchableTopicResponse addTopic(FetchKey key) {
+    private static FetchableTopicResponse addTopic(PooledFetchResponse response, FetchKey key) {
         return response.addTopic().setTopic(key.topic()).setTopicId(key.topicId());
     }
 
-    private void fill(PartitionData data, FetchKey key, FetchedPartition fetched, boolean exists) {
+    private static void fill(PartitionData data, ApiRequest<FetchRequestData> request, SessionResult result) {
+        FetchedPartition fetched = result.partition();
         LogRegion records = fetched.records();
-        data.setPartitionIndex(key.partition())
-                .setErrorCode(forVersion(fetched.error()).code())
+        data.setPartitionIndex(result.key().partition())
+                .setErrorCode(forVersion(fetched.error(), request.version()).code())
                 .setHighWatermark(fetched.highWatermark())
                 .setLastStableOffset(fetched.lastStableOffset())
                 .setLogStartOffset(
-                        fetched.error() == Errors.NONE || isForBroker ? fetched.logStartOffset() : NO_OFFSET)
-                .setAbortedTransactions(exists ? aborted(fetched) : List.of())
+                        fetched.error() == Errors.NONE || isOfBroker(request) ? fetched.logStartOffset() : NO_OFFSET)
+                .setAbortedTransactions(result.exists() ? aborted(request, fetched) : List.of())
                 .setPreferredReadReplica(fetched.preferredReadReplica())
                 .setRecords(records == null ? MemoryRecords.EMPTY : new SegmentRegion(records));
         EpochEndOffset diverging = fetched.diverging();
         if (diverging != null)
-            data.setDivergingEpoch(new FetchResponseData.EpochEndOffset().setEpoch(diverging.leaderEpoch())
-                    .setEndOffset(diverging.endOffset()));
-        if (fetched.error() == Errors.NOT_LEADER_OR_FOLLOWER
-                || fetched.error() == Errors.FENCED_LEADER_EPOCH)
-            addLeader(key, data);
+            data.divergingEpoch().setEpoch(diverging.leaderEpoch()).setEndOffset(diverging.endOffset());
     }
 
-    private @Nullable List<FetchResponseData.AbortedTransaction> aborted(FetchedPartition fetched) {
-        boolean isRequested = fetched.error() == Errors.NONE && !fetched.isRedirected() && !isForBroker
+    private static @Nullable List<FetchResponseData.AbortedTransaction> aborted(
+            ApiRequest<FetchRequestData> request, FetchedPartition fetched) {
+        boolean isRequested = fetched.error() == Errors.NONE && !fetched.isRedirected() && !isOfBroker(request)
                 && request.body().isolationLevel() == FetchApi.READ_COMMITTED;
         if (!isRequested)
             return null;
@@ -121,20 +111,21 @@ final class FetchResponseBuilder {
         return result;
     }
 
-    private void addLeader(FetchKey key, PartitionData data) {
-        PartitionImage partition = request.version() < FIRST_WITH_LEADERS ? null : findPartition(key);
-        if (partition == null)
-            return;
-        data.setCurrentLeader(new FetchResponseData.LeaderIdAndEpoch().setLeaderId(partition.leader())
-                .setLeaderEpoch(partition.leaderEpoch()));
-        if (request.version() < FIRST_WITH_ENDPOINTS)
-            return;
-        if (hints == null)
-            hints = new LeaderHints(new ClusterView(image, request.connection().listenerName()));
-        hints.add(partition);
+    private static boolean namesLeader(ApiRequest<FetchRequestData> request, SessionResult result) {
+        Errors error = result.partition().error();
+        return request.version() >= FIRST_WITH_LEADERS
+                && (error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.FENCED_LEADER_EPOCH);
     }
 
-    private @Nullable PartitionImage findPartition(FetchKey key) {
+    private static void addEndpoints(FetchResponseData response, LeaderHints hints) {
+        for (LeaderHints.Endpoint each : hints.endpoints())
+            response.nodeEndpoints().add(new FetchResponseData.NodeEndpoint().setNodeId(each.nodeId())
+                    .setHost(each.address().getHost())
+                    .setPort(each.address().getPort())
+                    .setRack(each.rack().isEmpty() ? null : each.rack()));
+    }
+
+    private static @Nullable PartitionImage findPartition(ClusterImage image, FetchKey key) {
         TopicImage topic = key.topicId().equals(Uuid.ZERO_UUID) ? image.topics().topic(key.topic())
                 : image.topics().topic(key.topicId());
         return topic == null || key.partition() < 0 || key.partition() >= topic.partitions().size() ? null
@@ -142,8 +133,8 @@ final class FetchResponseBuilder {
     }
 
     /** Older clients do not support KAFKA_STORAGE_ERROR (KIP-112). */
-    private Errors forVersion(Errors error) {
-        return error == Errors.KAFKA_STORAGE_ERROR && request.version() < FIRST_WITH_STORAGE_ERROR
+    private static Errors forVersion(Errors error, short version) {
+        return error == Errors.KAFKA_STORAGE_ERROR && version < FIRST_WITH_STORAGE_ERROR
                 ? Errors.NOT_LEADER_OR_FOLLOWER
                 : error;
     }

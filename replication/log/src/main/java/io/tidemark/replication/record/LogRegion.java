@@ -76,7 +76,10 @@ public record LogRegion(SharedFile file, int position, int bytes, long endOffset
     }
 
     private void readFile(ByteBuffer target, long start, int count) throws IOException {
-        if (file.file().read(target.slice(target.position(), count), start) < count)
+        int from = target.position();
+        int read = file.file().read(target.remaining() == count ? target : target.slice(from, count), start);
+        target.position(from);
+        if (read < count)
             throw new EOFException("a segment was truncated");
     }
 

@@ -95,7 +95,7 @@ final class FetchPipeline {
         return isSyncing() ? DEPTH_FOR_SYNCS : 1;
     }
 
-    boolean isSyncing() {
+    private boolean isSyncing() {
         return clock.monotonicMs() < syncsUntilMs;
     }
 

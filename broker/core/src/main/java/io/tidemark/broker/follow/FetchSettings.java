@@ -48,14 +48,9 @@ record FetchSettings(int maxWaitMs, int minBytes, int maxBytes, int maxPartition
 
     /**
      * The size of a response from which on throughput counts as high: two full batches of a producer. A single one,
-     * or what a large group's rebalance writes, often comes alone, and the records after it must not be delayed.
+     * or what a large group's rebalance writes, often comes alone.
      */
     static final int HIGH_THROUGHPUT_BYTES = 24 << 10;
-
-    /** At high throughput, a leader waits at least for this many milliseconds or bytes before it responds. */
-    private static final int COLLECT_MS = 2;
-
-    private static final int COLLECT_BYTES = 128 << 10;
 
     /** A topic of which a shard receives this much in a second may belong in {@link FetchLane#BULK}. */
     private static final int BULK_BYTES = 256 << 10;
@@ -66,17 +61,6 @@ record FetchSettings(int maxWaitMs, int minBytes, int maxBytes, int maxPartition
                 node.get(ReplicationKeys.REPLICA_FETCH_RESPONSE_MAX_BYTES),
                 node.get(ReplicationKeys.REPLICA_FETCH_MAX_BYTES),
                 node.get(ReplicationKeys.REPLICA_FETCH_BACKOFF_MS), GrowthLimits.of(node, directMemoryBytes));
-    }
-
-    /**
-     * Returns the settings for high throughput, with which the leader collects batches for a moment. A fetch costs
-     * both sides as much as a few dozen KiB of records; with all cores busy, the number of fetches determines the
-     * latency of acknowledgements.
-     */
-    FetchSettings forHighThroughput() {
-        return new FetchSettings(Math.min(COLLECT_MS, maxWaitMs), Math.max(COLLECT_BYTES, minBytes),
-                maxBytes,
-                maxPartitionBytes, maxBackoffMs, growth);
     }
 
     /** Returns the settings for a growing fetch of this size. */

@@ -23,9 +23,6 @@ final class FetchSizer {
     /** A leader divides a fetch among its shards, so a response of this part of the size may have left records behind. */
     private static final int FULL_ONE_IN = 8;
 
-    /** Beyond this round-trip time the leader need not collect batches, and an empty response would waste a round trip. */
-    private static final long DISTANT_NANOS = 5_000_000;
-
     private final FetchSettings settings;
     private final FetchLane lane;
     private final Clock clock;
@@ -57,17 +54,13 @@ final class FetchSizer {
      * Returns the settings for a fetch that is sent now.
      *
      * @param memoryBytes the fetcher's part of the memory for growing fetches
-     * @param isSyncing whether the follower syncs. Records collect at the leader meanwhile, so it need not wait for more.
      */
-    FetchSettings next(long memoryBytes, boolean isSyncing) {
+    FetchSettings next(long memoryBytes) {
         int bytes = resize(lane == FetchLane.LIGHT ? Long.MAX_VALUE : memoryBytes);
         if (sized == null || sized.maxBytes() != bytes)
             sized = lane == FetchLane.LIGHT ? settings.limitedTo(bytes) : settings.grownTo(bytes);
-        FetchSettings next = sized;
-        if (!isSyncing && isThroughputHigh() && roundTrip.recentNanos() < DISTANT_NANOS)
-            next = next.forHighThroughput();
         receivedBytes = 0;
-        return next;
+        return sized;
     }
 
     /** Returns how many fetches of the smallest size fit into the fetcher's memory. */

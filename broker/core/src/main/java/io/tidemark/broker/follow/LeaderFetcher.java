@@ -265,7 +265,7 @@ final class LeaderFetcher {
             open.send(PING_VERSION, new ApiVersionsRequestData(), _ -> answered.run());
         }
         FetchRequestData request = request(depth > 1 && pipeline.isSpread() ? sizer.nextSpread(depth)
-                : sizer.next(memoryBytes / depth, pipeline.isSyncing()), depth > 1);
+                : sizer.next(memoryBytes / depth), depth > 1);
         if (session.isEmpty()) {
             session.end();
             return;

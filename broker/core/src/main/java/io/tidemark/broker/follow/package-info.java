@@ -22,9 +22,8 @@
  * applies a piece only if it begins at the end of the log. A near fetcher has two in flight while its followers sync,
  * which is the default: one brings more records, and the other reports the offset that is on disk.
  *
- * <p><b>Batching.</b> Unless followers sync, the request after a response with many records makes the leader wait a moment for more:
- * fewer and larger fetches and writes leave more processor time for producers. At low throughput records are fetched
- * at once.
+ * <p><b>Batching.</b> A leader sends records at once. Under load they collect there while the follower commits those
+ * before them, so fetches grow by themselves. A leader that also waited 2 ms for more saved no CPU time.
  *
  * <p><b>Threads.</b> Everything, including the network connection, is owned by the shard of the followers, so
  * received batches are appended on the thread that read them.

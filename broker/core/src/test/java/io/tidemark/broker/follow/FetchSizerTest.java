@@ -21,13 +21,13 @@ class FetchSizerTest {
     private FetchSettings copy(FetchSizer sizer, int roundTripMs, int megabytesPerSecond) {
         for (int i = 0; i < 100; i++) {
             Runnable probe = roundTrip.isProbeDue() ? roundTrip.startProbe() : () -> {};
-            int bytes = sizer.next(memoryBytes, false).maxBytes();
+            int bytes = sizer.next(memoryBytes).maxBytes();
             clock.advanceMs(roundTripMs);
             probe.run();
             clock.advanceNanos(bytes * 1_000L / megabytesPerSecond);
             sizer.received(bytes);
         }
-        return sizer.next(memoryBytes, false);
+        return sizer.next(memoryBytes);
     }
 
     @Test
@@ -40,17 +40,9 @@ class FetchSizerTest {
     }
 
     @Test
-    void onlyAFollowerThatDoesNotSyncLetsItsLeaderGather() {
-        FetchSizer sizer = sizer(FetchLane.BULK);
-        assertThat(copy(sizer, 0, 300).minBytes()).isGreaterThan(1);
-        sizer.received(MIB);
-        assertThat(sizer.next(memoryBytes, true).minBytes()).isOne();
-    }
-
-    @Test
     void lightFetchesGrowOnlyOnAFastLink() {
         FetchSizer sizer = sizer(FetchLane.LIGHT);
-        assertThat(sizer.next(memoryBytes, false).maxBytes()).isEqualTo(FetchSizer.MIN_LIGHT_BYTES);
+        assertThat(sizer.next(memoryBytes).maxBytes()).isEqualTo(FetchSizer.MIN_LIGHT_BYTES);
         FetchSettings grown = copy(sizer, 30, 1_000);
         assertThat(grown.maxBytes()).isEqualTo(10 * MIB);
         assertThat(grown.maxPartitionBytes()).isEqualTo(MIB);
@@ -85,11 +77,5 @@ class FetchSizerTest {
         assertThat(grown.maxBytes()).isEqualTo(4 * MIB);
         assertThat(copy(sizer(FetchLane.LIGHT, "replica.fetch.response.max.bytes=0"), 70, 300).maxBytes())
                 .isZero();
-    }
-
-    @Test
-    void onlyANearLeaderCollectsBatches() {
-        assertThat(copy(sizer(FetchLane.LIGHT), 0, 300).minBytes()).isGreaterThan(1);
-        assertThat(copy(sizer(FetchLane.LIGHT), 30, 300).minBytes()).isOne();
     }
 }

@@ -126,14 +126,10 @@ class LeaderFetcherTest {
     }
 
     @Test
-    void atHighThroughputTheLeaderCollectsBatchesForAMoment() {
+    void atHighThroughputTheLeaderStillAnswersAtOnce() {
         isReachable = true;
         passMs(2_000);
-        assertThat(lastRequest().maxWaitMs()).isEqualTo(MAX_WAIT_MS);
         answer(FetchSettings.HIGH_THROUGHPUT_BYTES);
-        assertThat(lastRequest().maxWaitMs()).isLessThan(10);
-        assertThat(lastRequest().minBytes()).isGreaterThan(FetchSettings.HIGH_THROUGHPUT_BYTES);
-        answer(100);
         assertThat(lastRequest().maxWaitMs()).isEqualTo(MAX_WAIT_MS);
         assertThat(lastRequest().minBytes()).isEqualTo(1);
     }

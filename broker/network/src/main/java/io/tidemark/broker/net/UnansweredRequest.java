@@ -9,7 +9,6 @@ import io.tidemark.common.wire.NodeStatusBody;
 import io.tidemark.common.wire.OutgoingFrame;
 import io.tidemark.common.wire.PooledFetchRequest;
 import io.tidemark.common.wire.ResponseEncoder;
-import io.tidemark.common.wire.SendPart;
 import io.tidemark.common.wire.WireLimits;
 import java.util.List;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -137,7 +136,7 @@ sealed interface UnansweredRequest {
             byte[] token = ((SaslAuthenticateResponseData) response).authBytes();
             ByteBuf bytes = Unpooled.buffer(Integer.BYTES + token.length).writeInt(token.length)
                     .writeBytes(token);
-            return new OutgoingFrame(List.of(new SendPart.Bytes(bytes)));
+            return new OutgoingFrame.Whole(bytes);
         }
 
         @Override

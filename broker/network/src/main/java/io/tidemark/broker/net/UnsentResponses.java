@@ -77,7 +77,9 @@ final class UnsentResponses {
             return;
         }
         flushSoon();
-        if (GatheredResponse.shouldCopy(frame) && isRead()) {
+        if (frame instanceof OutgoingFrame.Whole(ByteBuf buffer) && queued.isEmpty()) {
+            channel.write(buffer, channel.voidPromise());
+        } else if (GatheredResponse.shouldCopy(frame) && isRead()) {
             ByteBuf all = GatheredResponse.copy(frame, channel.alloc());
             removeKernelLimit();
             channel.write(all, channel.voidPromise());
@@ -88,8 +90,8 @@ final class UnsentResponses {
         } else if (!queued.isEmpty()) {
             queued.add(frame);
         } else {
-            for (int i = 0; i < frame.parts().size(); i++)
-                channel.write(((SendPart.Bytes) frame.parts().get(i)).buffer(), channel.voidPromise());
+            for (SendPart part : frame.parts())
+                channel.write(((SendPart.Bytes) part).buffer(), channel.voidPromise());
         }
         // At once, since one append can complete the fetches of thousands of connections in this turn.
         recount();

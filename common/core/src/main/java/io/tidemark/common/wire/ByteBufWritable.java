@@ -139,17 +139,17 @@ final class ByteBufWritable implements Writable {
 
     /** Everything written so far, records included, in bytes. */
     long sizeInBytes() {
-        return head.readableBytes() + (parts == null ? 0 : OutgoingFrame.sizeOf(parts));
+        return head.readableBytes() + (parts == null ? 0 : OutgoingFrame.WithRecords.sizeOf(parts));
     }
 
     /** Returns the frame. Its parts take over the head, which is freed when all of them are released. */
     OutgoingFrame finish() {
         if (parts == null) {
-            return new OutgoingFrame(List.of(new SendPart.Bytes(head)));
+            return new OutgoingFrame.Whole(head);
         }
         cutHead(parts);
         head.release();
-        return new OutgoingFrame(parts);
+        return new OutgoingFrame.WithRecords(parts);
     }
 
     /** Frees the head instead of finishing the frame. The caller keeps the regions. */

@@ -247,7 +247,7 @@ public final class BrokerLink implements RequestLink {
 
     private void relayNow(ByteBuffer request, Consumer<ByteBuf> response) {
         pending.add(new Pending.Relayed(request.getInt(CORRELATION_ID_INDEX), response));
-        write(Objects.requireNonNull(channel), List.of(new SendPart.Bytes(Unpooled.wrappedBuffer(request))));
+        write(Objects.requireNonNull(channel), new OutgoingFrame.Whole(Unpooled.wrappedBuffer(request)));
     }
 
     private void request(short version, ApiMessage request, Consumer<ApiMessage> response) {
@@ -260,14 +260,17 @@ public final class BrokerLink implements RequestLink {
         OutgoingFrame frame = encoder.encode(version, correlationId, clientId, request);
         if (request instanceof PooledFetchRequest pooled)
             pooled.recycle();
-        write(open, frame.parts());
+        write(open, frame);
     }
 
-    private void write(Channel open, List<SendPart> parts) {
+    private void write(Channel open, OutgoingFrame frame) {
         isWriting = true;
         try {
-            for (int i = 0; i < parts.size(); i++)
-                open.write(((SendPart.Bytes) parts.get(i)).buffer(), open.voidPromise());
+            switch (frame) {
+                case OutgoingFrame.Whole(ByteBuf buffer) -> open.write(buffer, open.voidPromise());
+                case OutgoingFrame.WithRecords(List<SendPart> parts) ->
+                    parts.forEach(part -> open.write(((SendPart.Bytes) part).buffer(), open.voidPromise()));
+            }
             open.flush();
         } finally {
             isWriting = false;

@@ -56,9 +56,9 @@ class RequestCountsIT {
      * @param commits for each record; the end of each is handed over to the shard, and may wake it
      */
     @ParameterizedTest
-    @CsvSource({"PRODUCE, false, 1, 5800, 2.5", "FETCH, false, 1, 11300, 3.5",
-        "REPLICATION, true, 3, 46000, 12",
-        "REPLICATION, false, 3, 46000, 12"})
+    @CsvSource({"PRODUCE, false, 1, 3900, 2.5", "FETCH, false, 1, 5600, 3.5",
+        "REPLICATION, true, 3, 10000, 12",
+        "REPLICATION, false, 3, 10800, 12"})
     void allocationsWakeUpsAndHandOversStayWithinTheirLimits(CountedPath path, boolean isSynced, int commits,
             double bytes, double wakeUps) throws Exception {
         RequestCounts.Work work = counts(isSynced).work(path);

@@ -71,7 +71,7 @@ public final class ConnectionFetches {
     private final FetchSessionSlots slots;
     private final List<RegisteredSession> sessions = new ArrayList<>(1);
     private final Deque<Task> tasks = new ArrayDeque<>();
-    private final MessagePool<PooledFetchResponse> responses = PooledFetchResponse.newPool();
+    private final MessagePool<PooledFetchResponse> responses;
 
     /** How many of the queued fetches must not wait for records. */
     private int hurried;
@@ -79,6 +79,8 @@ public final class ConnectionFetches {
     ConnectionFetches(ClientConnection connection, FetchSessionSlots slots) {
         this.connection = connection;
         this.slots = slots;
+        responses = PooledFetchResponse.newPool(
+                connection.isBroker() ? MessagePool.MAX_ELEMENTS_OF_BROKERS : MessagePool.MAX_ELEMENTS_OF_CLIENTS);
     }
 
     // ---- queue

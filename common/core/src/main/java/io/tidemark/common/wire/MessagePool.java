@@ -9,13 +9,26 @@ import java.util.function.Function;
  * never recycled is ordinary garbage. Owned by the connection's shard.
  */
 public final class MessagePool<M> {
+    /** A message between brokers with more topics or partitions is not kept. One of this size takes about 10 KiB. */
+    public static final int MAX_ELEMENTS_OF_BROKERS = 32;
+
+    /** The same for clients, which may have many more connections. */
+    public static final int MAX_ELEMENTS_OF_CLIENTS = 2;
+
     private final Function<MessagePool<M>, M> factory;
     private final int capacity;
+    private final int maxElements;
     private final List<M> free = new ArrayList<>(0);
 
-    MessagePool(int capacity, Function<MessagePool<M>, M> factory) {
+    MessagePool(int capacity, int maxElements, Function<MessagePool<M>, M> factory) {
         this.capacity = capacity;
+        this.maxElements = maxElements;
         this.factory = factory;
+    }
+
+    /** The most topics, and the most partitions, of a message that is kept. */
+    int maxElements() {
+        return maxElements;
     }
 
     /** Returns a message whose fields have their defaults. */

@@ -40,7 +40,7 @@ public final class PooledFetchRequest extends FetchRequestData {
     }
 
     public static MessagePool<PooledFetchRequest> newPool() {
-        return new MessagePool<>(POOLED, PooledFetchRequest::new);
+        return new MessagePool<>(POOLED, MessagePool.MAX_ELEMENTS_OF_BROKERS, PooledFetchRequest::new);
     }
 
     RequestHeaderData header() {
@@ -69,7 +69,8 @@ public final class PooledFetchRequest extends FetchRequestData {
 
     /** Restores the default values, and returns it to its pool. */
     public void recycle() {
-        if (!spareTopics.reclaim() || !sparePartitions.reclaim() || !ownForgotten.isEmpty())
+        if (!spareTopics.reclaim(pool.maxElements()) || !sparePartitions.reclaim(pool.maxElements())
+                || !ownForgotten.isEmpty())
             return;
         ownTopics.clear();
         unknownTaggedFields().clear();

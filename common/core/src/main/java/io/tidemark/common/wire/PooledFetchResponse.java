@@ -34,8 +34,9 @@ public final class PooledFetchResponse extends FetchResponseData {
         this.pool = pool;
     }
 
-    public static MessagePool<PooledFetchResponse> newPool() {
-        return new MessagePool<>(POOLED, PooledFetchResponse::new);
+    /** Returns a pool that keeps no response with more than this many topics or partitions. */
+    public static MessagePool<PooledFetchResponse> newPool(int maxElements) {
+        return new MessagePool<>(POOLED, maxElements, PooledFetchResponse::new);
     }
 
     /** Appends a topic without a name and without partitions. The caller must set its id. */
@@ -63,7 +64,8 @@ public final class PooledFetchResponse extends FetchResponseData {
 
     /** Restores the default values, and returns it to its pool. It does not release the records. */
     public void recycle() {
-        if (!spareTopics.reclaim() || !sparePartitions.reclaim() || !nodeEndpoints().isEmpty())
+        if (!spareTopics.reclaim(pool.maxElements()) || !sparePartitions.reclaim(pool.maxElements())
+                || !nodeEndpoints().isEmpty())
             return;
         ownTopics.clear();
         unknownTaggedFields().clear();

@@ -13,7 +13,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  */
 public final class PooledResponseDecoder {
     private final ResponseDecoder general;
-    private final MessagePool<PooledFetchResponse> pool = PooledFetchResponse.newPool();
+    private final MessagePool<PooledFetchResponse> pool = PooledFetchResponse
+            .newPool(MessagePool.MAX_ELEMENTS_OF_BROKERS);
     private final RecentTags tags = new RecentTags();
     private final ByteBufReadable in;
 

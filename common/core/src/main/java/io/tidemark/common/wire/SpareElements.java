@@ -7,9 +7,6 @@ import java.util.function.Supplier;
 
 /** The topics or the partitions that a pooled message has created, in use or not. Owned by that message. */
 final class SpareElements<E> {
-    /** A message with more topics or partitions is not kept, so an idle connection holds only a few KiB. */
-    static final int MAX_KEPT = 32;
-
     private final Supplier<E> factory;
     private final Consumer<E> reset;
     private final List<E> created = new ArrayList<>(0);
@@ -29,8 +26,8 @@ final class SpareElements<E> {
     }
 
     /** Ends the use of all elements; returns false if they are too many to keep. */
-    boolean reclaim() {
-        if (created.size() > MAX_KEPT)
+    boolean reclaim(int maxKept) {
+        if (created.size() > maxKept)
             return false;
         while (used > 0)
             reset.accept(created.get(--used));

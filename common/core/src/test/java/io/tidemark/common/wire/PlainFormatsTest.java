@@ -115,11 +115,11 @@ class PlainFormatsTest {
 
     @Test
     void aLargeMessageIsNotKept() {
-        MessagePool<PooledFetchResponse> pool = PooledFetchResponse.newPool();
+        MessagePool<PooledFetchResponse> pool = PooledFetchResponse.newPool(1);
         PooledFetchResponse large = pool.take();
         FetchResponseData.FetchableTopicResponse topic = large.addTopic();
-        for (int i = 0; i <= SpareElements.MAX_KEPT; i++)
-            large.addPartition(topic);
+        large.addPartition(topic);
+        large.addPartition(topic);
 
         large.recycle();
 

@@ -422,6 +422,28 @@ class FetchApiTest {
         assertThat(fetch(ofConsumer).unknownTaggedFields()).isEmpty();
     }
 
+    @Test
+    void aConsumerGetsEachTopicOnceAndAFollowerTheOffsetOfEachPartition() throws Exception {
+        Uuid other = broker.topic("u", 1);
+        FetchRequestData request = request(0, SINGLE, at(0, 10));
+        request.topics().add(new FetchTopic().setTopicId(other).setPartitions(List.of(at(0, 20))));
+        request.topics().add(new FetchTopic().setTopicId(id).setPartitions(List.of(at(1, 11))));
+        assertThat(fetch(request).responses()).extracting(topic -> topic.partitions().size())
+                .containsExactlyInAnyOrder(2, 1);
+
+        request.replicaState().setReplicaId(TestBroker.OTHER);
+        PipelineFields.setInFlight(request, 1);
+        // From the third on, a fetch is read into the objects of an earlier one.
+        for (int round = 0; round < 3; round++) {
+            FetchResponseData response = fetch(request);
+            List<Long> asked = response.responses().stream().flatMap(topic -> topic.partitions().stream()
+                    .map(each -> (topic.topicId().equals(id) ? 10L : 20L) + each.partitionIndex())).toList();
+            assertThat(asked).containsExactlyInAnyOrder(10L, 20L, 11L);
+            for (int place = 0; place < asked.size(); place++)
+                assertThat(PipelineFields.offset(response, place)).isEqualTo(asked.get(place));
+        }
+    }
+
     private FetchRequestData asFollower(FetchPartition partition) {
         FetchRequestData request = new FetchRequestData().setMaxWaitMs(0).setMinBytes(1).setMaxBytes(1 << 20)
                 .setReplicaState(new ReplicaState().setReplicaId(TestBroker.OTHER).setReplicaEpoch(20));

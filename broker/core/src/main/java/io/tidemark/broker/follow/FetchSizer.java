@@ -56,7 +56,7 @@ final class FetchSizer {
      * @param memoryBytes the fetcher's part of the memory for growing fetches
      */
     FetchSettings next(long memoryBytes) {
-        int bytes = resize(lane == FetchLane.LIGHT ? Long.MAX_VALUE : memoryBytes);
+        int bytes = lane == FetchLane.LIGHT ? resize(Long.MAX_VALUE) : resize(memoryBytes);
         if (sized == null || sized.maxBytes() != bytes)
             sized = lane == FetchLane.LIGHT ? settings.limitedTo(bytes) : settings.grownTo(bytes);
         receivedBytes = 0;

@@ -1,33 +1,26 @@
 package io.tidemark.replication.flow;
 
-/** Estimates the bytes of a sliding period from the counts of two fixed ones. */
+/**
+ * Estimates the bytes of a sliding period. What was counted fades evenly within one period after the last addition, so
+ * an addition replaces the part of the estimate that its bytes took to arrive. A steady rate therefore gives the right
+ * estimate just after each addition, when the windows admit writes, however large the additions are.
+ */
 final class RecentBytes {
     private final long periodMs;
-    private long periodStartMs;
-    private long current;
-    private long previous;
+    private long addedMs;
+    private long bytes;
 
     RecentBytes(long periodMs, long nowMs) {
         this.periodMs = periodMs;
-        this.periodStartMs = nowMs;
+        addedMs = nowMs;
     }
 
-    void add(long bytes, long nowMs) {
-        roll(nowMs);
-        current += bytes;
+    void add(long moreBytes, long nowMs) {
+        bytes = get(nowMs) + moreBytes;
+        addedMs = nowMs;
     }
 
     long get(long nowMs) {
-        roll(nowMs);
-        return current + previous * (periodStartMs + periodMs - nowMs) / periodMs;
-    }
-
-    private void roll(long nowMs) {
-        if (nowMs - periodStartMs < periodMs)
-            return;
-        long periods = (nowMs - periodStartMs) / periodMs;
-        previous = periods == 1 ? current : 0;
-        current = 0;
-        periodStartMs += periods * periodMs;
+        return bytes * Math.max(0, periodMs - (nowMs - addedMs)) / periodMs;
     }
 }

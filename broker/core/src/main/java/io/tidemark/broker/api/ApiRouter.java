@@ -64,7 +64,7 @@ public final class ApiRouter implements RequestListener, ServedVersions {
             if (each instanceof ConnectionObserver observer)
                 observers.add(observer);
         }
-        apiVersions = new ApiVersionsApi(nodeId, this, images);
+        apiVersions = new ApiVersionsApi(nodeId, handlers.stream(), images);
         routes.put(ApiKeys.API_VERSIONS, Route.of(apiVersions, List.of()));
     }
 

@@ -5,11 +5,14 @@ import io.tidemark.broker.net.Responder;
 import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.KnownFeatures;
 import io.tidemark.common.metadata.record.SupportedFeature;
+import java.util.Comparator;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
+import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersionCollection;
 import org.apache.kafka.common.message.ApiVersionsResponseData.FinalizedFeatureKey;
 import org.apache.kafka.common.message.ApiVersionsResponseData.SupportedFeatureKey;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -34,13 +37,17 @@ final class ApiVersionsApi implements ApiHandler<ApiVersionsRequestData, ApiVers
     private static final short FIRST_WITH_LEVEL_0 = 4;
 
     private final int nodeId;
-    private final ApiRouter router;
     private final Supplier<ClusterImage> images;
 
-    ApiVersionsApi(int nodeId, ApiRouter router, Supplier<ClusterImage> images) {
+    /** Shared by all responses and never changed. A follower may ping its leader with this request for each record. */
+    private final ApiVersionCollection served = new ApiVersionCollection();
+
+    /** @param others the handlers of all other keys */
+    ApiVersionsApi(int nodeId, Stream<ApiHandler<?, ?>> others, Supplier<ClusterImage> images) {
         this.nodeId = nodeId;
-        this.router = router;
         this.images = images;
+        Stream.concat(others, Stream.of(this)).map(ApiVersionsApi::range)
+                .sorted(Comparator.comparingInt(ApiVersion::apiKey)).forEachOrdered(served::add);
     }
 
     @Override
@@ -69,7 +76,8 @@ final class ApiVersionsApi implements ApiHandler<ApiVersionsRequestData, ApiVers
         if (request.version() >= FIRST_WITH_SOFTWARE)
             request.connection().identity().announced(new ClientSoftware(request.body().clientSoftwareName(),
                     request.body().clientSoftwareVersion()));
-        responder.respond(withFeatures(apiVersions(), images.get(), request.version()));
+        responder.respond(
+                withFeatures(new ApiVersionsResponseData().setApiKeys(served), images.get(), request.version()));
     }
 
     private Errors check(ApiVersionsRequestData request) {
@@ -81,12 +89,6 @@ final class ApiVersionsApi implements ApiHandler<ApiVersionsRequestData, ApiVers
         boolean isMisrouted = namesCluster
                 && (request.nodeId() != nodeId || !request.clusterId().equals(images.get().clusterId()));
         return isMisrouted ? Errors.REBOOTSTRAP_REQUIRED : Errors.NONE;
-    }
-
-    private ApiVersionsResponseData apiVersions() {
-        ApiVersionsResponseData response = new ApiVersionsResponseData();
-        router.handlers().forEach(each -> response.apiKeys().add(range(each)));
-        return response;
     }
 
     /** Returns the response to a version that is not served; it lists the served versions of this key. */

@@ -25,7 +25,6 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -44,7 +43,6 @@ import org.slf4j.LoggerFactory;
 final class LeaderFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderFetcher.class);
     private static final short VERSION = ApiKeys.FETCH.latestVersion(false);
-    private static final short PING_VERSION = 0;
     /** The pause between two fetches of a follower without room on its disk. */
     private static final long ROOM_CHECK_MS = 1_000;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -260,10 +258,8 @@ final class LeaderFetcher {
     }
 
     private void fetch(RequestLink open, int depth, long memoryBytes) {
-        if ((sizer.isThroughputHigh() || pipeline.needsRoundTripTime()) && roundTrip.isProbeDue()) {
-            Runnable answered = roundTrip.startProbe();
-            open.send(PING_VERSION, new ApiVersionsRequestData(), _ -> answered.run());
-        }
+        if ((sizer.isThroughputHigh() || pipeline.needsRoundTripTime()) && roundTrip.isProbeDue())
+            open.ping(roundTrip.startProbe());
         FetchRequestData request = request(depth > 1 && pipeline.isSpread() ? sizer.nextSpread(depth)
                 : sizer.next(memoryBytes / depth), depth > 1);
         if (session.isEmpty()) {
@@ -292,7 +288,7 @@ final class LeaderFetcher {
         if (hasNudged || pipeline.size() > 1 || ready.isEmpty() || !open.canSend())
             return;
         hasNudged = true;
-        open.send(PING_VERSION, new ApiVersionsRequestData(), _ -> {
+        open.ping(() -> {
             // Only the arrival of the request matters.
         });
     }

@@ -82,6 +82,7 @@ public final class BrokerLink implements RequestLink {
     private sealed interface Pending {
         int correlationId();
 
+        /** A request whose response is passed on as a frame. */
         record Relayed(int correlationId, Consumer<ByteBuf> response) implements Pending {}
 
         /** @param isPooled whether it was a {@link PooledFetchRequest} */
@@ -223,6 +224,19 @@ public final class BrokerLink implements RequestLink {
             delayed.add(() -> request(version, request, response));
         else
             request(version, request, response);
+    }
+
+    /** Leaves the response unread, since its list of APIs takes more memory than a whole round of replication. */
+    @Override
+    public void ping(Runnable answered) {
+        if (mustWaitForLogin()) {
+            RequestLink.super.ping(answered);
+            return;
+        }
+        int correlationId = ++lastCorrelationId;
+        pending.add(new Pending.Relayed(correlationId, _ -> answered.run()));
+        write(Objects.requireNonNull(channel),
+                encoder.encode(PING_VERSION, correlationId, clientId, new ApiVersionsRequestData()));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.tidemark.broker.net.link;
 
 import io.tidemark.common.wire.PooledFetchRequest;
 import java.util.function.Consumer;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
@@ -9,6 +10,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * the order of the requests. Owned by one shard.
  */
 public interface RequestLink {
+    /** The version of the ApiVersions request that serves as a {@link #ping}. */
+    short PING_VERSION = 0;
+
     /** Returns whether the connection is established. */
     boolean isConnected();
 
@@ -24,6 +28,11 @@ public interface RequestLink {
      *     valid until the tasks have run that this call submits to the shard
      */
     void send(short version, ApiMessage request, Consumer<ApiMessage> response);
+
+    /** As {@link #send}, for a request of which only the arrival and the time of the response matter. */
+    default void ping(Runnable answered) {
+        send(PING_VERSION, new ApiVersionsRequestData(), _ -> answered.run());
+    }
 
     /** Closes the connection without calling its listener. */
     void close();

@@ -7,14 +7,18 @@ import io.tidemark.common.system.EventLoopShard;
 import io.tidemark.common.system.ShardGroup;
 import io.tidemark.common.system.SystemClock;
 import io.tidemark.sim.FailingFaultHandler;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.RequestHeader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +56,23 @@ class BrokerLinkTest {
         }));
         assertThat(wasClosedInTask).isFalse();
         assertThat(await(closedOnShard)).isTrue();
+    }
+
+    @Test
+    void theResponseToAPingIsNotDecoded() throws Exception {
+        BrokerLink link = open(LinkSecurity.none(new PeerNetwork(SystemClock.INSTANCE)), PATIENCE_MS);
+        await(connected);
+        CompletableFuture<Boolean> answered = new CompletableFuture<>();
+        shard.execute(() -> link.ping(() -> answered.complete(true)));
+        try (Socket accepted = peer.accept()) {
+            DataInputStream in = new DataInputStream(accepted.getInputStream());
+            RequestHeader ping = RequestHeader.parse(ByteBuffer.wrap(in.readNBytes(in.readInt())));
+            assertThat(ping.apiKey()).isEqualTo(ApiKeys.API_VERSIONS);
+            byte[] withoutBody = ByteBuffer.allocate(2 * Integer.BYTES).putInt(Integer.BYTES)
+                    .putInt(ping.correlationId()).array();
+            accepted.getOutputStream().write(withoutBody);
+            assertThat(await(answered)).isTrue();
+        }
     }
 
     /** In Netty an invalid option fails in the same way as a process without a free file descriptor. */

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StandardOutputTest {
     /** ASCII, an umlaut, an emoji, U+FFFD, Latin-1, a character that is cut, a surrogate and an overlong zero. */
     @ParameterizedTest
-    @ValueSource(strings = {"", "610062", "c3a4", "f09f8d8e", "efbfbd", "61e462", "61f09f8d", "eda080", "c080"})
+    @ValueSource(strings = {"", "610062", "c3a4", "f09f8d8e", "efbfbd", "61e462", "61f09f8d", "eda080",
+        "c080"})
     void bytesArePrintedAsTheirTextWouldBe(String hex) {
         byte[] text = HexFormat.of().parseHex(hex);
         ByteArrayOutputStream direct = new ByteArrayOutputStream();

@@ -77,7 +77,8 @@ final class ApiVersionsApi implements ApiHandler<ApiVersionsRequestData, ApiVers
             request.connection().identity().announced(new ClientSoftware(request.body().clientSoftwareName(),
                     request.body().clientSoftwareVersion()));
         responder.respond(
-                withFeatures(new ApiVersionsResponseData().setApiKeys(served), images.get(), request.version()));
+                withFeatures(new ApiVersionsResponseData().setApiKeys(served), images.get(),
+                        request.version()));
     }
 
     private Errors check(ApiVersionsRequestData request) {

@@ -80,7 +80,8 @@ public final class ConnectionFetches {
         this.connection = connection;
         this.slots = slots;
         responses = PooledFetchResponse.newPool(
-                connection.isBroker() ? MessagePool.MAX_ELEMENTS_OF_BROKERS : MessagePool.MAX_ELEMENTS_OF_CLIENTS);
+                connection.isBroker() ? MessagePool.MAX_ELEMENTS_OF_BROKERS
+                        : MessagePool.MAX_ELEMENTS_OF_CLIENTS);
     }
 
     // ---- queue

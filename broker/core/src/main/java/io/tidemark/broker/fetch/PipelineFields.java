@@ -45,7 +45,8 @@ public final class PipelineFields {
     /** Returns the offset of a partition by its place in the response to a pipelined fetch, or -1 if it has none. */
     public static long offset(FetchResponseData response, int place) {
         byte[] data = find(response);
-        return data == null || place >= data.length / Long.BYTES ? -1 : (long) INT64.get(data, place * Long.BYTES);
+        return data == null || place >= data.length / Long.BYTES ? -1
+                : (long) INT64.get(data, place * Long.BYTES);
     }
 
     // ---- the leader
@@ -65,7 +66,8 @@ public final class PipelineFields {
             List<SessionResult> results) {
         byte[] data = ofFollower(request);
         if (data != null)
-            response.unknownTaggedFields().add(data.length == 0 || results.isEmpty() ? EMPTY : offsets(results));
+            response.unknownTaggedFields()
+                    .add(data.length == 0 || results.isEmpty() ? EMPTY : offsets(results));
         return response;
     }
 

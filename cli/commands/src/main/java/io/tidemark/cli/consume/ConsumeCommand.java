@@ -163,7 +163,8 @@ public final class ConsumeCommand extends ConnectingCommand implements OptionHin
             return json ? printers.json(out()) : printers.text(out(), keys, headers);
         }
         RecordPrinter plain = json ? RecordPrinter.json(out())
-                : out() instanceof StandardOutput stdout ? RecordPrinter.utf8(stdout::printUtf8, keys, headers)
+                : out() instanceof StandardOutput stdout
+                        ? RecordPrinter.utf8(stdout::printUtf8, keys, headers)
                         : RecordPrinter.text(out(), keys, headers);
         return Terminal.isOut() ? new DecodingHint(plain, err()) : plain;
     }

@@ -34,7 +34,8 @@ public final class PooledRequestDecoder {
     private @Nullable DecodedRequest decodePlain(ByteBuf frame) {
         try {
             Framer.checked(frame.readableBytes(), in.limits());
-            if (in.restart(frame).readShort() != ApiKeys.FETCH.id || in.readShort() != PlainFetchRequest.VERSION
+            if (in.restart(frame).readShort() != ApiKeys.FETCH.id
+                    || in.readShort() != PlainFetchRequest.VERSION
                     || !general.serves(ApiKeys.FETCH, PlainFetchRequest.VERSION))
                 return null;
             PooledFetchRequest fetch = pool.take();

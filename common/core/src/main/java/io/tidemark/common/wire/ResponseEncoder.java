@@ -42,7 +42,8 @@ public final class ResponseEncoder {
      */
     public OutgoingFrame encode(ApiKeys apiKey, short version, int correlationId, ApiMessage body) {
         OutgoingFrame plain = switch (body) {
-            case FetchResponseData fetch -> encodePlain(PlainFetchResponse.FORMAT, version, correlationId, fetch);
+            case FetchResponseData fetch ->
+                encodePlain(PlainFetchResponse.FORMAT, version, correlationId, fetch);
             case ProduceResponseData produce ->
                 encodePlain(PlainProduceResponse.FORMAT, version, correlationId, produce);
             default -> null;

@@ -140,7 +140,8 @@ class PlainFormatsTest {
         for (int i = 0; i < MESSAGES; i++) {
             M body = bodies.get();
             OutgoingFrame frame = of.isRequest()
-                    ? new RequestEncoder(UnpooledByteBufAllocator.DEFAULT).encode(of.version(), CORRELATION_ID,
+                    ? new RequestEncoder(UnpooledByteBufAllocator.DEFAULT).encode(of.version(),
+                            CORRELATION_ID,
                             CLIENT_ID, body)
                     : new ResponseEncoder(bytes -> Unpooled.buffer(bytes, bytes)).encode(of.apiKey(),
                             of.version(), CORRELATION_ID, body);

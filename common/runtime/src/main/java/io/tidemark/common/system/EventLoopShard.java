@@ -82,7 +82,8 @@ public final class EventLoopShard implements Shard {
 
     /** Returns the CPU time of a thread, or -1 if it is unknown. */
     public static long cpuNanos(Thread thread) {
-        return Threads.BEAN.isThreadCpuTimeSupported() ? Threads.BEAN.getThreadCpuTime(thread.threadId()) : -1;
+        return Threads.BEAN.isThreadCpuTimeSupported() ? Threads.BEAN.getThreadCpuTime(thread.threadId())
+                : -1;
     }
 
     /** Returns how many tasks and timers have run. Safe on any thread. */

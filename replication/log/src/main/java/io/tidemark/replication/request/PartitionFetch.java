@@ -42,6 +42,7 @@ public record PartitionFetch(FetchReader reader, long fetchOffset, int leaderEpo
     /** Returns the same position with another limit and send offset. */
     public PartitionFetch with(int newMaxBytes, long newSendOffset) {
         return newMaxBytes == maxBytes && newSendOffset == sendOffset ? this
-                : new PartitionFetch(reader, fetchOffset, leaderEpoch, lastFetchedEpoch, newMaxBytes, newSendOffset);
+                : new PartitionFetch(reader, fetchOffset, leaderEpoch, lastFetchedEpoch, newMaxBytes,
+                        newSendOffset);
     }
 }

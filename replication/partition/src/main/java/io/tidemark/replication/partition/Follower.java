@@ -155,7 +155,8 @@ final class Follower implements PartitionRole {
         if (last == null || last.leader() != registration.leader() || last.fetchOffset() != offset
                 || last.lastFetchedEpoch() != epoch || last.logStartOffset() != start
                 || last.unverifiedOffset() != unverified || last.hasRoom() != hasRoom)
-            lastPosition = new FetchPosition(registration.leader(), leaderEpoch(), offset, epoch, start, unverified,
+            lastPosition = new FetchPosition(registration.leader(), leaderEpoch(), offset, epoch, start,
+                    unverified,
                     hasRoom);
         return lastPosition;
     }

@@ -286,7 +286,8 @@ public final class FetchApi implements ApiHandler<FetchRequestData, FetchRespons
                 for (int p = 0; p < topic.partitions().size(); p++) {
                     FetchPartition each = topic.partitions().get(p);
                     into.put(key(topic.topicId(), topic.topic(), each.partition()),
-                            new PartitionFetch(reader(each), each.fetchOffset(), epoch(each.currentLeaderEpoch()),
+                            new PartitionFetch(reader(each), each.fetchOffset(),
+                                    epoch(each.currentLeaderEpoch()),
                                     epoch(each.lastFetchedEpoch()), each.partitionMaxBytes()));
                 }
             }

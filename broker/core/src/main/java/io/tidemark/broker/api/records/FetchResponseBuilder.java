@@ -74,7 +74,8 @@ final class FetchResponseBuilder {
         if (last != null && last.topicId().equals(key.topicId()) && last.topic().equals(key.topic()))
             return last;
         return topics == null ? addTopic(response, key)
-                : topics.computeIfAbsent(new FetchKey(key.topicId(), key.topic(), 0), _ -> addTopic(response, key));
+                : topics.computeIfAbsent(new FetchKey(key.topicId(), key.topic(), 0),
+                        _ -> addTopic(response, key));
     }
 
     private static FetchableTopicResponse addTopic(PooledFetchResponse response, FetchKey key) {
@@ -89,7 +90,8 @@ final class FetchResponseBuilder {
                 .setHighWatermark(fetched.highWatermark())
                 .setLastStableOffset(fetched.lastStableOffset())
                 .setLogStartOffset(
-                        fetched.error() == Errors.NONE || isOfBroker(request) ? fetched.logStartOffset() : NO_OFFSET)
+                        fetched.error() == Errors.NONE || isOfBroker(request) ? fetched.logStartOffset()
+                                : NO_OFFSET)
                 .setAbortedTransactions(result.exists() ? aborted(request, fetched) : List.of())
                 .setPreferredReadReplica(fetched.preferredReadReplica())
                 .setRecords(records == null ? MemoryRecords.EMPTY : new SegmentRegion(records));
@@ -100,7 +102,8 @@ final class FetchResponseBuilder {
 
     private static @Nullable List<FetchResponseData.AbortedTransaction> aborted(
             ApiRequest<FetchRequestData> request, FetchedPartition fetched) {
-        boolean isRequested = fetched.error() == Errors.NONE && !fetched.isRedirected() && !isOfBroker(request)
+        boolean isRequested = fetched.error() == Errors.NONE && !fetched.isRedirected()
+                && !isOfBroker(request)
                 && request.body().isolationLevel() == FetchApi.READ_COMMITTED;
         if (!isRequested)
             return null;

@@ -122,7 +122,8 @@ public final class ProduceApi implements ApiHandler<ProduceRequestData, ProduceR
         void dispatch() {
             request.connection().uses(on.shard());
             on.shard().dispatch(this,
-                    () -> writes.forEach(each -> each.refuse(Errors.REQUEST_TIMED_OUT, "The broker is overloaded.")));
+                    () -> writes.forEach(
+                            each -> each.refuse(Errors.REQUEST_TIMED_OUT, "The broker is overloaded.")));
         }
 
         @Override

@@ -457,7 +457,8 @@ public final class BrokerLink implements RequestLink {
                 request.response().accept(NodeStatusBody.decodeResponse(frame));
             else
                 request.response()
-                        .accept(DECODER.decode(ApiKeys.forId(request.key()), request.version(), frame).body());
+                        .accept(DECODER.decode(ApiKeys.forId(request.key()), request.version(), frame)
+                                .body());
         }
 
         @Override

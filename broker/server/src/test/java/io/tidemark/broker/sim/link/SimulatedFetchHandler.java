@@ -122,7 +122,8 @@ public final class SimulatedFetchHandler implements ConnectionEvents {
                 .forEach(number -> open.drop(new FetchKey(topic.topicId(), "", number))));
         putAll(request, open);
         open.fetch(new FetchParams(request.minBytes(), request.maxBytes(), request.maxWaitMs(),
-                Math.min(request.maxWaitMs(), HIGH_WATERMARK_WAIT_MS), true, PipelineFields.inFlight(request)),
+                Math.min(request.maxWaitMs(), HIGH_WATERMARK_WAIT_MS), true,
+                PipelineFields.inFlight(request)),
                 answers -> {
                     FetchResponseData response = response(answers);
                     ShardHints.addTo(response, request, open);

@@ -55,7 +55,8 @@ public final class SimulatedLink implements RequestLink, ConnectionEvents {
         if (!canSend())
             throw new IllegalStateException(this + " cannot send now");
         pending.add(response);
-        connection.send(new Request(version, request instanceof PooledFetchRequest pooled ? take(pooled) : request));
+        connection.send(
+                new Request(version, request instanceof PooledFetchRequest pooled ? take(pooled) : request));
     }
 
     /** Returns a copy, and gives the request back to its sender as a real link does. */

@@ -416,7 +416,8 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     AbstractResponse send(Node node, AbstractRequest request, Duration timeout) throws CommandException {
-        return new NodeStatusExchange(transport, new AdminClientConfig(settings), timeout).send(node, request);
+        return new NodeStatusExchange(transport, new AdminClientConfig(settings), timeout).send(node,
+                request);
     }
 
     /**

@@ -43,7 +43,8 @@ public final class RecordCommandsPart implements Part {
     private static final String PRODUCE = "\"$TIDEMARK\" produce $TOPIC --key-separator '\\t'";
     private static final String CONSUME = "\"$TIDEMARK\" consume $TOPIC --until-end";
     private static final String KCAT_PRODUCE = "kcat -b $TIDEMARK_BOOTSTRAP -P -t $TOPIC -K '\\t'";
-    private static final String KCAT_CONSUME = "kcat -b $TIDEMARK_BOOTSTRAP -C -t $TOPIC -e -q " + KCAT_OPTIONS;
+    private static final String KCAT_CONSUME = "kcat -b $TIDEMARK_BOOTSTRAP -C -t $TOPIC -e -q "
+            + KCAT_OPTIONS;
 
     @Override
     public void measure(Path directory, Figures figures) throws Exception {
@@ -52,9 +53,11 @@ public final class RecordCommandsPart implements Part {
         try (TidemarkCluster cluster = Clusters.tidemark(directory, 1)) {
             Command shell = CommandNode.start(cluster, directory);
             InputRuns many = new InputRuns("many", lines, shell, cluster.bootstrapServers());
-            CommandCost.compare(figures, "produce_compacted", () -> many.write(PRODUCE + " \"$FILE\"", "compact"),
+            CommandCost.compare(figures, "produce_compacted",
+                    () -> many.write(PRODUCE + " \"$FILE\"", "compact"),
                     "kcat", () -> many.write(KCAT_PRODUCE + " -l \"$FILE\"", "compact"));
-            CommandCost.compare(figures, "produce_piped", () -> many.write("cat \"$FILE\" | " + PRODUCE, "delete"),
+            CommandCost.compare(figures, "produce_piped",
+                    () -> many.write("cat \"$FILE\" | " + PRODUCE, "delete"),
                     "kcat", () -> many.write("cat \"$FILE\" | " + KCAT_PRODUCE, "delete"));
             CommandCost.compare(figures, "produce", () -> many.write(PRODUCE + " \"$FILE\"", "delete"),
                     "kcat", () -> many.write(KCAT_PRODUCE + " -l \"$FILE\"", "delete"));

@@ -33,7 +33,8 @@ class LargeInputTest {
                 source "$0"
                 LARGE_INPUT_KIB=512
                 check() { if has_large_input "$@"; then echo large $(wc -c); else echo small $(wc -c); fi; }
-                """ + call, SCRIPT.toString()).directory(directory.toFile()).redirectErrorStream(true).start();
+                """ + call, SCRIPT.toString()).directory(directory.toFile()).redirectErrorStream(true)
+                .start();
 
         assertThat(new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .isEqualTo(expected + "\n");

@@ -103,7 +103,8 @@ class StoredFormatsIT {
      * their protocol from their next members.
      */
     private static List<String> inBackups(List<String> contents) {
-        return contents.stream().filter(line -> !line.matches("(cluster|token|transactional|feature metadata.version) .*"))
+        return contents.stream()
+                .filter(line -> !line.matches("(cluster|token|transactional|feature metadata.version) .*"))
                 .map(line -> line.replaceFirst("^(topic \\S+) \\S+", "$1"))
                 .map(line -> line.replaceFirst("^offset (CONSUMER|STREAMS)", "offset CLASSIC")).sorted()
                 .toList();

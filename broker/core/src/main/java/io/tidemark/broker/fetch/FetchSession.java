@@ -16,6 +16,7 @@ import io.tidemark.replication.request.FetchReader;
 import io.tidemark.replication.request.FetchedPartition;
 import io.tidemark.replication.request.PartitionFetch;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -410,7 +411,7 @@ public final class FetchSession {
                 }
             }
         });
-        return failed;
+        return Collections.unmodifiableList(failed);
     }
 
     /** Completes a waiting fetch with the records that are available now. */

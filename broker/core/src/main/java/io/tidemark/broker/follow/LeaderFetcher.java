@@ -15,6 +15,7 @@ import io.tidemark.replication.request.FetchPosition;
 import io.tidemark.replication.request.LeaderResponse;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -350,7 +351,7 @@ final class LeaderFetcher {
             if (session.contains(key) && ready.remove(key))
                 returned.add(key);
         }
-        return returned;
+        return Collections.unmodifiableList(returned);
     }
 
     /**

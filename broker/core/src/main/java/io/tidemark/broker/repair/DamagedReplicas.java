@@ -2,6 +2,7 @@ package io.tidemark.broker.repair;
 
 import io.tidemark.common.port.Clock;
 import io.tidemark.replication.repair.DamageListener;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -88,7 +89,7 @@ public final class DamagedReplicas implements DamageListener {
             if (sinceMs(atNanos) >= GRACE_MS)
                 lasting.add(partition);
         });
-        return lasting;
+        return Collections.unmodifiableSet(lasting);
     }
 
     private long sinceMs(long atNanos) {

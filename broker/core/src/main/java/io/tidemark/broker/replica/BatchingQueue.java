@@ -1,6 +1,7 @@
 package io.tidemark.broker.replica;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -64,7 +65,7 @@ final class BatchingQueue<T> {
             if (!next.isTaken.getAndSet(true))
                 batch.add(next);
         }
-        return batch;
+        return Collections.unmodifiableList(batch);
     }
 
     /** Leaves no rest that is too small for a batch of its own. */

@@ -23,11 +23,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
@@ -172,7 +172,7 @@ class GatheredResponseTest {
                     .generate(() -> records.retainedSlice(0, records.bytes())).limit(10)
                     .toArray(LogRegion[]::new)));
             records.release();
-            long quietMs = 5 * TimeUnit.NANOSECONDS.toMillis(CachedPages.CONFIRMED_NANOS);
+            long quietMs = 5 * Duration.ofNanos(CachedPages.CONFIRMED_NANOS).toMillis();
             Waits.until("a piece waits for the socket", () -> file.wasLastAskedBefore(quietMs));
             assertThat(receive(client).responses().getFirst().partitions()).hasSize(10).allMatch(
                     each -> ((MemoryRecords) each.records()).buffer().equals(expected.duplicate().flip()));

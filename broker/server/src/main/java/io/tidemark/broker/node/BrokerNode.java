@@ -60,6 +60,7 @@ import io.tidemark.replication.directory.LogStore;
 import io.tidemark.replication.directory.SyncedLogs;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -329,7 +330,7 @@ final class BrokerNode {
         sources.addAll(running.metrics());
         if (http != null)
             sources.add(http.metrics());
-        return sources;
+        return Collections.unmodifiableList(sources);
     }
 
     /** Returns one sentence for each reason why the broker cannot serve clients. Safe on any thread. */

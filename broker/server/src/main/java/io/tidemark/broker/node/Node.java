@@ -22,6 +22,7 @@ import io.tidemark.replication.directory.KafkaDirectories;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -198,7 +199,7 @@ public final class Node {
             ofQuorum.notReadyBecause().ifPresent(reasons::add);
         if (ofQuorum != null && !ofQuorum.hasLeader())
             reasons.add("No active controller is known.");
-        return reasons;
+        return Collections.unmodifiableList(reasons);
     }
 
     /** Returns the number of voters that the broker knows; nothing without a broker. Called after the start. */

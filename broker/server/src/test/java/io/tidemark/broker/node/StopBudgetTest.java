@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class StopBudgetTest {
     @Test
     void theManualStatesTheTotal() throws IOException {
         assertThat(Files.readString(ROOT.resolve("docs/operations/nodes.md")))
-                .contains("| in all | " + TimeUnit.MILLISECONDS.toSeconds(StopBudget.TOTAL_MS) + " s |");
+                .contains("| in all | " + Duration.ofMillis(StopBudget.TOTAL_MS).toSeconds() + " s |");
     }
 
     @Test

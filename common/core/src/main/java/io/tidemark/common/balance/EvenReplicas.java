@@ -129,7 +129,7 @@ final class EvenReplicas {
         boolean isAbove = shares.value(broker) > shares.mean();
         int direction = isAbove ? 1 : -1;
         partners.sort((a, b) -> {
-            int order = direction * Long.compare(shares.value(a), shares.value(b));
+            int order = Long.compare(direction * shares.value(a), direction * shares.value(b));
             return order != 0 ? order : a - b;
         });
         int examined = 0;

@@ -24,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -201,7 +202,7 @@ public final class ConfigLoader {
             return List.copyOf(warnings);
         List<String> some = new ArrayList<>(warnings.subList(0, MAX_WARNINGS - 1));
         some.add("There are " + (warnings.size() - some.size()) + " more warnings.");
-        return some;
+        return Collections.unmodifiableList(some);
     }
 
     /** Collects the values, problems and warnings of one file. */

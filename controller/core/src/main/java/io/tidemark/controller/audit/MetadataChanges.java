@@ -24,6 +24,7 @@ import io.tidemark.common.metadata.record.VoterAdded;
 import io.tidemark.common.metadata.text.MirrorEventFormatter;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -111,7 +112,7 @@ record MetadataChanges(ClusterDelta delta, ChangeOrigin origin) {
             changed.changedPartitions().filter(each -> changed.before(each) != null)
                     .forEach(each -> addPartition(each, topic.partitions().get(each), properties));
         }
-        return properties;
+        return Collections.unmodifiableMap(properties);
     }
 
     private static void addPartition(int number, PartitionImage partition, Map<String, String> properties) {
@@ -244,7 +245,7 @@ record MetadataChanges(ClusterDelta delta, ChangeOrigin origin) {
                         value.toString()));
         mirror.getClientConfigsList()
                 .forEach(each -> properties.put(CLIENT_CONFIG + each.getKey(), each.getValue()));
-        return properties;
+        return Collections.unmodifiableMap(properties);
     }
 
     /** A client who moves the bounds of a copy discards records. */
@@ -256,7 +257,7 @@ record MetadataChanges(ClusterDelta delta, ChangeOrigin origin) {
         properties.put("copy.of", copy.getMirror().isEmpty() ? copy.getRestorePoint() : copy.getMirror());
         if (origin.isClient())
             properties.put("copy.state", MirrorEventFormatter.state(copy));
-        return properties;
+        return Collections.unmodifiableMap(properties);
     }
 
     /** A broker holds its own events in memory for a moment. Only an orderly stop shows that it has written them. */

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 
@@ -155,7 +156,7 @@ public record TransactionIndex(Disk disk, Path path, long baseOffset) {
         } catch (NoSuchFileException nothingAborted) {
             return List.of();
         }
-        return entries;
+        return Collections.unmodifiableList(entries);
     }
 
     /**

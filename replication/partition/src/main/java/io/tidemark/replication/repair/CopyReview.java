@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -207,7 +208,7 @@ final class CopyReview implements AutoCloseable {
         List<AbortedTransaction> entries = new ArrayList<>();
         try {
             index.collect(rangeStart, rangeEnd, Integer.MAX_VALUE, entries);
-            return entries;
+            return Collections.unmodifiableList(entries);
         } catch (CorruptStateFileException rebuiltBeforeUse) {
             return List.of();
         }

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -316,7 +317,7 @@ final class FaultsMain implements Callable<Integer> {
                         : faults.stream().map(this::kind).toList());
         if (upgradeFrom != null && !kinds.contains(FaultKind.UPGRADE))
             kinds.add(FaultKind.UPGRADE);
-        return kinds;
+        return Collections.unmodifiableList(kinds);
     }
 
     private List<FaultWorkload> workloads() {

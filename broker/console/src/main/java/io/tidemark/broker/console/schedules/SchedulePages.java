@@ -26,6 +26,7 @@ import io.tidemark.common.audit.AuditEntry.Result;
 import io.tidemark.common.audit.AuditResource;
 import io.tidemark.common.status.ScanRequest;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -77,7 +78,7 @@ public final class SchedulePages {
                         byTarget.computeIfAbsent(schedule.target(),
                                 target -> new RecordTexts(visit, registry, target))
                                 .forList(record)));
-        return texts;
+        return Collections.unmodifiableMap(texts);
     }
 
     private static PageResult preview(Visit visit) throws CommandException {

@@ -7,6 +7,7 @@ import io.tidemark.common.metadata.image.ClusterImage;
 import io.tidemark.common.metadata.image.PartitionImage;
 import io.tidemark.common.metadata.image.TopicImage;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,6 @@ public record SubscribedPartitions(ClusterImage image, SortedMap<String, TopicIm
             }
             all.add(racks);
         }
-        return all;
+        return Collections.unmodifiableList(all);
     }
 }

@@ -209,7 +209,7 @@ public final class OffsetCommits {
         Set<TopicPartition> refused = new HashSet<>();
         requested.forEach(each -> refused.add(each.partition()));
         admitted.forEach(each -> refused.remove(each.partition()));
-        return refused;
+        return Collections.unmodifiableSet(refused);
     }
 
     private static OffsetCommitResponseData response(OffsetCommitRequestData request,

@@ -8,6 +8,7 @@ import io.tidemark.broker.group.state.GroupRecord;
 import io.tidemark.broker.group.state.GroupsState;
 import io.tidemark.common.metadata.image.ClusterImage;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -73,7 +74,7 @@ final class OffsetRetention implements RecordExpiry.Selection<GroupsState, Group
         List<GroupRecord> tombstones = new ArrayList<>();
         for (Map.Entry<TopicPartition, CommittedOffset> entry : state.offsets(groupId).entrySet()) {
             if (tombstones.size() == maxOffsets)
-                return tombstones;
+                return Collections.unmodifiableList(tombstones);
             if (isExpired(entry.getValue(), emptySinceMs, nowMs)
                     && !isExempt.test(entry.getValue().topicId())
                     && !RedriveProgress.isOffset(groupId, entry.getKey(), entry.getValue(), images.get())
@@ -84,7 +85,7 @@ final class OffsetRetention implements RecordExpiry.Selection<GroupsState, Group
         if (!isInUse && state.pendingOffsets(groupId).isEmpty()
                 && tombstones.size() == state.offsets(groupId).size())
             tombstones.addAll(state.tombstones(groupId));
-        return tombstones;
+        return Collections.unmodifiableList(tombstones);
     }
 
     @Override

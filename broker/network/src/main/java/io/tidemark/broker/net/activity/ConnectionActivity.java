@@ -6,6 +6,7 @@ import io.tidemark.common.status.ClientName;
 import io.tidemark.common.status.ConnectionStatus;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -149,7 +150,7 @@ public final class ConnectionActivity {
             if (!topic.partitionData().isEmpty() && topics.size() < MAX_UNACKNOWLEDGED_TOPICS)
                 topics.add(key(topic.topicId(), shorten(topic.name())));
         }
-        return topics;
+        return Collections.unmodifiableList(topics);
     }
 
     /** Notes the topics whose records were written or read. */

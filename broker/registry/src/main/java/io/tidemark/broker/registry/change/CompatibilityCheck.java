@@ -11,6 +11,7 @@ import io.tidemark.common.schema.Incompatibility;
 import io.tidemark.common.schema.InvalidSchemaException;
 import io.tidemark.common.schema.ParsedSchema;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +67,7 @@ public final class CompatibilityCheck {
                             .add(describe("Version " + earlier.version(), "the new schema", each)));
         if (reasons.isEmpty())
             passed.add(comparison);
-        return reasons;
+        return Collections.unmodifiableList(reasons);
     }
 
     private ParsedSchema parse(RegistryImage image, SubjectVersion earlier) {

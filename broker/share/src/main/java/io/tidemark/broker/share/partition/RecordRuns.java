@@ -4,6 +4,7 @@ import io.tidemark.broker.share.order.OffsetMap;
 import io.tidemark.broker.share.partition.RecordCondition.Phase;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -106,7 +107,7 @@ final class RecordRuns {
         for (RecordRun run = begin == null ? byFirst.ceiling(first) : begin; run != null
                 && run.first() <= last; run = at(run.last() + 1))
             found.add(run.part(Math.max(first, run.first()), Math.min(last, run.last())));
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** Puts a run in the place of what is known of its offsets. */

@@ -9,6 +9,7 @@ import io.tidemark.common.admin.cluster.LogOffsets;
 import io.tidemark.common.admin.cluster.MissingTopic;
 import io.tidemark.common.admin.cluster.TopicPartitions;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -74,7 +75,7 @@ public final class KafkaGetOffsets extends ConnectingCommand {
         List<TopicPartitionRule> rules = new ArrayList<>();
         for (String each : ruleTexts)
             rules.add(TopicPartitionRule.parse(each));
-        return rules;
+        return Collections.unmodifiableList(rules);
     }
 
     /** Returns the partitions in the order of Kafka's tool, which sorts them as text. */

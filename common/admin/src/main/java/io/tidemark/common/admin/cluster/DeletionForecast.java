@@ -15,6 +15,7 @@ import io.tidemark.common.status.TopicOutlook;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -191,7 +192,7 @@ public final class DeletionForecast {
                         inBackup(backup, saved.stream().allMatch(TopicOutlook::getExcludedFromBackup))));
         if (all.stream().anyMatch(TopicOutlook::getTieredInBucket))
             sentences.add("If the bucket of the remote storage" + VERSIONS);
-        return sentences;
+        return Collections.unmodifiableList(sentences);
     }
 
     private static List<String> inBackup(DeletionOutlook backup, boolean isExcluded) {

@@ -7,6 +7,7 @@ import io.tidemark.common.status.ReplicaLoss;
 import io.tidemark.common.status.ReplicaLoss.Cause;
 import io.tidemark.common.status.ReplicaLoss.State;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -74,7 +75,7 @@ final class LossFindings {
             Set<String> named = some.stream().map(Report::name).collect(Collectors.toSet());
             left.removeIf(each -> named.contains(each.name()));
         }
-        return findings;
+        return Collections.unmodifiableList(findings);
     }
 
     private HealthFinding describe(State state) {

@@ -10,6 +10,7 @@ import io.tidemark.common.port.Clock;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +131,7 @@ public final class KeyPlacement {
             key.onWritten(each, record.value() == null);
             copies.add(withPartition(record, each));
         }
-        return copies;
+        return Collections.unmodifiableList(copies);
     }
 
     private ProducerRecord<byte[], byte[]> placeNewKey(ProducerRecord<byte[], byte[]> update,

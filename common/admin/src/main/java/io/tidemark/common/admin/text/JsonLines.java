@@ -137,24 +137,20 @@ public final class JsonLines {
     }
 
     private void writeValue(@Nullable Object value) throws IOException {
-        if (value == null)
-            generator.writeNull();
-        else if (value instanceof String || value instanceof Path)
-            generator.writeString(value.toString());
-        else if (value instanceof Boolean flag)
-            generator.writeBoolean(flag);
-        else if (value instanceof Double decimal)
-            generator.writeNumber(decimal);
-        else if (value instanceof Long || value instanceof Integer || value instanceof Short)
-            generator.writeNumber(((Number) value).longValue());
-        else if (value instanceof RawJson json)
-            generator.writeRawValue(json.escaped());
-        else if (value instanceof Collection<?> elements)
-            writeArray(elements.iterator());
-        else if (value instanceof LongStream numbers)
-            writeArray(numbers.iterator());
-        else
-            writeObject(value);
+        switch (value) {
+            case null -> generator.writeNull();
+            case String text -> generator.writeString(text);
+            case Path path -> generator.writeString(path.toString());
+            case Boolean flag -> generator.writeBoolean(flag);
+            case Double decimal -> generator.writeNumber(decimal);
+            case Long number -> generator.writeNumber(number);
+            case Integer number -> generator.writeNumber(number);
+            case Short number -> generator.writeNumber(number);
+            case RawJson json -> generator.writeRawValue(json.escaped());
+            case Collection<?> elements -> writeArray(elements.iterator());
+            case LongStream numbers -> writeArray(numbers.iterator());
+            default -> writeObject(value);
+        }
     }
 
     private void writeArray(Iterator<?> elements) throws IOException {

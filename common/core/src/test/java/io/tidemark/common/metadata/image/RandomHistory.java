@@ -25,6 +25,7 @@ import io.tidemark.common.metadata.record.VoterRemoved;
 import io.tidemark.common.port.Randomness;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -125,7 +126,7 @@ public final class RandomHistory {
         int partitions = oneIn(10) ? 100 + random.nextInt(200) : 1 + random.nextInt(5);
         for (int i = 0; i < partitions; i++)
             records.add(newPartition(image, id, i));
-        return records;
+        return Collections.unmodifiableList(records);
     }
 
     private List<MetadataRecord> partitionAdded(ClusterImage image) {

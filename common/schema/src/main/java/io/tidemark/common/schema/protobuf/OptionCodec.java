@@ -19,6 +19,7 @@ import com.squareup.wire.schema.internal.parser.OptionElement.OptionPrimitive;
 import io.tidemark.common.schema.InvalidSchemaException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -142,7 +143,7 @@ final class OptionCodec {
         } catch (InvalidProtocolBufferException e) {
             throw new InvalidSchemaException("Invalid option: " + e.getMessage(), e);
         }
-        return decoded;
+        return Collections.unmodifiableList(decoded);
     }
 
     private Map<String, Object> decodeFields(Message message) {

@@ -20,6 +20,7 @@ import io.tidemark.common.status.NodeStatusRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -148,7 +149,7 @@ public final class ClusterReader {
                     features.add(new ObservedFeature(name, level.maxVersionLevel(), supported.maxVersion()));
             });
             features.sort(Comparator.comparing(ObservedFeature::name));
-            return features;
+            return Collections.unmodifiableList(features);
         } catch (CommandException e) {
             unread.add("The levels of features are unknown: " + e.getMessage() + ".");
             return List.of();

@@ -254,7 +254,7 @@ public final class FetchSession {
         void begin(FetchParams params, List<SessionResult> failed, Consumer<List<SessionResult>> whenDone) {
             long round = ++current;
             done = whenDone;
-            answers = failed;
+            answers = failed.isEmpty() ? List.of() : new ArrayList<>(failed);
             maxBytes = params.maxBytes();
             isForced = false;
             for (int i = 0; i < parts.size(); i++) {

@@ -114,7 +114,7 @@ public final class TransactionIndexSummary {
             List<AbortedTransaction> read = index.read(number * ENTRIES_PER_BLOCK, ENTRIES_PER_BLOCK);
             if (read.isEmpty() || read.getLast().lastOffset() != lastOffsets[number])
                 throw new CorruptStateFileException(index.path(), "it has changed since it was first read");
-            block = read;
+            block = new ArrayList<>(read);
             blockNumber = number;
         }
         return block;

@@ -556,6 +556,8 @@
           <runOrder>reversealphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <reportsDirectory>${project.build.directory}/surefire-reports/${tier}</reportsDirectory>
+          <!-- The commands that tests run must not reach the cluster that the developer's shell names. -->
+          <excludedEnvironmentVariables>TIDEMARK_BOOTSTRAP,TIDEMARK_COMMAND_CONFIG,TIDEMARK_PROFILE,TIDEMARK_REGISTRY</excludedEnvironmentVariables>
           <environmentVariables>
             <!-- Amazon's client must not look for credentials at an address outside this machine. -->
             <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>

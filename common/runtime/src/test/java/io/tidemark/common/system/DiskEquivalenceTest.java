@@ -82,12 +82,14 @@ final class DiskEquivalenceTest {
         }
 
         private String perform(int call, Path path, Path other, SeededRandomness chance) throws IOException {
-            if (call == 0)
-                disk.createDirectories(path);
-            else if (call == 1)
-                disk.rename(path, other);
-            else if (call == 2)
-                disk.delete(path);
+            switch (call) {
+                case 0 -> disk.createDirectories(path);
+                case 1 -> disk.rename(path, other);
+                case 2 -> disk.delete(path);
+                default -> {
+                    // The other calls have a result.
+                }
+            }
             return switch (call) {
                 case 0, 1, 2 -> "done";
                 case 3 -> names(path);

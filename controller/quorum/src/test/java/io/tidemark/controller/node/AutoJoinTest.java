@@ -135,7 +135,7 @@ class AutoJoinTest {
             for (Path each : snapshots)
                 found.add(DirectoryIds.knownTo(ImageFile.read(OsDisk.INSTANCE, each.resolve(ImageFile.NAME)),
                         3));
-            return found;
+            return Set.copyOf(found);
         } catch (IOException | MalformedImageFile replacedMeanwhile) {
             return Set.of();
         }

@@ -16,11 +16,11 @@ import io.tidemark.sim.SimulatedScheduler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -109,7 +109,7 @@ class ColdReadsTest {
             run(backfill);
         }
         assertThat(List.of(scan(file, 100), mayOpen(1), mayOpen(0))).containsExactly(true, true, false);
-        scheduler.runForMs(TimeUnit.NANOSECONDS.toMillis(CachedPages.ASSUMED_NANOS), 100);
+        scheduler.runForMs(Duration.ofNanos(CachedPages.ASSUMED_NANOS).toMillis(), 100);
         assertThat(List.of(scan(file, 100), mayOpen(1))).containsOnly(false);
     }
 

@@ -9,7 +9,7 @@ import io.tidemark.sim.SimulatedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class CachedPagesTest {
@@ -35,7 +35,7 @@ class CachedPagesTest {
     @Test
     void aRangeThatHasGrownExpiresWithItsOldestPart() throws IOException {
         assertThat(pages.isCached(0, 50_000)).isTrue();
-        clock.advanceMs(TimeUnit.NANOSECONDS.toMillis(CachedPages.CONFIRMED_NANOS) - 1);
+        clock.advanceMs(Duration.ofNanos(CachedPages.CONFIRMED_NANOS).toMillis() - 1);
         assertThat(pages.isCached(50_000, 90_000)).isTrue();
         disk.pageCache().evictPages();
 

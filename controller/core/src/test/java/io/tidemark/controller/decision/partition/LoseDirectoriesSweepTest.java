@@ -52,7 +52,7 @@ class LoseDirectoriesSweepTest {
         List<Errors> errors = new ArrayList<>();
         controllerResult.response().directories().forEach(dir -> dir.topics().forEach(of -> of.partitions()
                 .forEach(each -> errors.add(Errors.forCode(each.errorCode())))));
-        return errors;
+        return List.copyOf(errors);
     }
 
     private List<MetadataRecord> electUncleanly() {

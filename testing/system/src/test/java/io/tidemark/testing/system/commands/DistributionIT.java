@@ -57,7 +57,7 @@ class DistributionIT {
         assertThat(result.out()).contains("CompileThresholdScaling,com.sun.crypto.provider.G*")
                 .doesNotContain("CompileCommand: ");
         for (String name : List.of("GaloisCounterMode", "GCTR", "GHASH"))
-            assertThat(Class.forName("com.sun.crypto.provider." + name)).isNotNull();
+            assertThat(Class.forName("com.sun.crypto.provider." + name).getSimpleName()).isEqualTo(name);
     }
 
     @Test

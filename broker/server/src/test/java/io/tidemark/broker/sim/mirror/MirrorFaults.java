@@ -115,7 +115,7 @@ final class MirrorFaults {
     }
 
     /** The replicas of each cluster are in sync meanwhile, since they would miss tombstones too. */
-    private void outlastTombstones(MirrorOperator mirror) {
+    void outlastTombstones(MirrorOperator mirror) {
         mirror.source.cluster.endFaults();
         mirror.copy.cluster.endFaults();
         world.runFor(4 * FENCE_MS);

@@ -6,9 +6,8 @@ import io.tidemark.sim.Campaign;
 import io.tidemark.sim.QuietLogging;
 import io.tidemark.sim.Seeds;
 import java.util.EnumMap;
-import java.util.List;
+import java.util.EnumSet;
 import java.util.Map;
-import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,22 +19,24 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class MirrorSimulationTest {
     private static final int SEEDS = 150;
 
-    /** Only one seed in some hundreds ends with a copy that differs from its source. */
-    private static final List<Long> SEEDS_WITH_DIFFERENT_COPY = List.of(663L, 708L);
-
     @Test
     void aCopyHasOneHistoryOfItsSourceAndKeepsItsOwnWritesAfterThePromotion() {
         Map<Situation, Long> counts = new EnumMap<>(Situation.class);
 
-        LongConsumer run = seed -> new MirrorWorld(seed).run()
-                .forEach((situation, count) -> counts.merge(situation, count, Long::sum));
-        int seeds = Seeds.forEach(SEEDS, 5_000, run::accept);
+        int seeds = Seeds.forEach(SEEDS, 5_000, seed -> new MirrorWorld(seed).run()
+                .forEach((situation, count) -> counts.merge(situation, count, Long::sum)));
 
         System.err.println("mirrors, " + seeds + " seeds: " + counts);
-        if (seeds >= SEEDS) {
-            SEEDS_WITH_DIFFERENT_COPY.forEach(run::accept);
-            assertThat(counts).containsOnlyKeys(Situation.values());
-        }
+        if (seeds >= SEEDS)
+            assertThat(counts.keySet()).containsAll(EnumSet.complementOf(EnumSet.of(Situation.VERIFIED_DIFFERENT)));
+    }
+
+    /** Random faults lead to such a difference in only one seed of some hundreds. */
+    @Test
+    void aCopyThatHasMissedATombstoneIsFoundToDiffer() {
+        assertThat(LongStream.range(0, SEEDS).filter(seed -> MirrorSeed.of(seed).isCompacted())
+                .mapToObj(seed -> new MirrorWorld(seed).runWithExpiredTombstones())
+                .anyMatch(counts -> counts.containsKey(Situation.VERIFIED_DIFFERENT))).isTrue();
     }
 
     @Test

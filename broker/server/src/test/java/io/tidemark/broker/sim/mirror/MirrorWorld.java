@@ -29,6 +29,7 @@ final class MirrorWorld {
     private static final int CONVERGE_MS = 100_000;
     private static final int MAX_FAULT_PAUSE_MS = 300;
     private static final int STALE_MS = 10_000;
+    private static final int LAST_WRITES_MS = 2_000;
 
     final MirrorSeed seed;
     final SimulatedScheduler scheduler;
@@ -97,6 +98,18 @@ final class MirrorWorld {
         runFor(STALE_MS);
         PartitionLog copy = Objects.requireNonNull(second.leaderLog(0));
         return copy.logStartOffset() < copy.logEndOffset();
+    }
+
+    /** Pauses the mirror of a compacted topic until the source's last tombstones have expired, and compares both sides. */
+    Map<Situation, Long> runWithExpiredTombstones() {
+        begin();
+        runFor(LAST_WRITES_MS);
+        mirror.setPaused(true);
+        runFor(LAST_WRITES_MS);
+        mirror.source.stop();
+        faults.outlastTombstones(mirror);
+        settle();
+        return counts;
     }
 
     private void begin() {

@@ -52,6 +52,8 @@ class SharedClusterIT {
     }
 
     @Nested
+    @Tag(Campaign.CLIENTS)
+    @Campaign.Only
     class OfExamples extends ExampleCases {}
 
     @Nested

@@ -9,10 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
-/** Counts what all shards of a running cluster do for each record of a {@link CountedPath}. */
+/**
+ * Counts what all shards of a running cluster do for each record of a {@link CountedPath}. Their timers work without
+ * records too, and a run that a busy machine slows down has more of that work. So an idle period of the same length is
+ * counted as well, and subtracted.
+ */
 public final class RequestCounts {
-    /** Enough that a new connection and the shards' timers add only a few percent. */
+    /** Enough that a new connection adds only a few percent. */
     private static final int RECORDS = 2_000;
 
     /** They share the followers' fetch sessions with the written partition, and must add no work. */
@@ -29,7 +34,7 @@ public final class RequestCounts {
     /**
      * The work of the shards for one record.
      *
-     * @param handOvers without those of idle nodes; NaN if the nodes do not count them
+     * @param handOvers NaN if the nodes do not count them
      */
     public record Work(double allocatedBytes, double wakeUps, double handOvers) {}
 
@@ -52,12 +57,22 @@ public final class RequestCounts {
             Work before = workSoFar();
             long beginNanos = System.nanoTime();
             path.run(topic, RECORDS);
+            long runMs = msSince(beginNanos);
             Work after = workSoFar();
-            double idleHandOvers = (System.nanoTime() - beginNanos) * idleHandOversPerNano();
-            return new Work((after.allocatedBytes - before.allocatedBytes) / RECORDS,
-                    (after.wakeUps - before.wakeUps) / RECORDS,
-                    (after.handOvers - before.handOvers - idleHandOvers) / RECORDS);
+            Pause.ms(runMs);
+            Work idle = workSoFar();
+            return new Work(perRecord(before.allocatedBytes, after.allocatedBytes, idle.allocatedBytes),
+                    perRecord(before.wakeUps, after.wakeUps, idle.wakeUps),
+                    perRecord(before.handOvers, after.handOvers, idle.handOvers));
         }
+    }
+
+    private static double perRecord(double beforeRun, double afterRun, double afterIdle) {
+        return (afterRun - beforeRun - (afterIdle - afterRun)) / RECORDS;
+    }
+
+    private static long msSince(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
     }
 
     /**
@@ -73,7 +88,6 @@ public final class RequestCounts {
         throw new IllegalStateException("The nodes do not become idle");
     }
 
-    /** A node's timers hand tasks to its shards all the time, so a run that a busy machine slows down has more of them. */
     private double idleHandOversPerNano() throws Exception {
         double before = handOversSoFar();
         long beginNanos = System.nanoTime();
@@ -105,12 +119,19 @@ public final class RequestCounts {
             shards.addAll(ShardActivity.shardsOf(pid(node)));
         try (LoadTopic topic = path.createTopic(cluster, configs)) {
             path.run(topic, RECORDS / 10);
+            Map<String, Double> each = new TreeMap<>();
+            long runMs;
             try (SystemCalls calls = SystemCalls.of(shards)) {
+                long beginNanos = System.nanoTime();
                 path.run(topic, RECORDS);
-                Map<String, Double> each = new TreeMap<>();
+                runMs = msSince(beginNanos);
                 calls.finish().forEach((name, count) -> each.put(name, (double) count / RECORDS));
-                return each;
             }
+            try (SystemCalls idle = SystemCalls.of(shards)) {
+                Pause.ms(runMs);
+                idle.finish().forEach((name, count) -> each.merge(name, (double) -count / RECORDS, Double::sum));
+            }
+            return each;
         }
     }
 

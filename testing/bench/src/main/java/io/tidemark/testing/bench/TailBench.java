@@ -13,7 +13,8 @@ final class TailBench {
     private TailBench() {}
 
     public static void main(String[] arguments) throws Exception {
-        new BenchmarkRunner("tail", TailBench.class, List.of("-Xms256m"), Map.of("tail", new TailPart(), "percentiles", new PercentilesPart()),
+        new BenchmarkRunner("tail", TailBench.class, List.of("-Xms256m"),
+                Map.of("tail", new TailPart(), "percentiles", new PercentilesPart()),
                 TARGETS)
                 .run(arguments);
     }

@@ -28,7 +28,8 @@ class MirrorSimulationTest {
 
         System.err.println("mirrors, " + seeds + " seeds: " + counts);
         if (seeds >= SEEDS)
-            assertThat(counts.keySet()).containsAll(EnumSet.complementOf(EnumSet.of(Situation.VERIFIED_DIFFERENT)));
+            assertThat(counts.keySet())
+                    .containsAll(EnumSet.complementOf(EnumSet.of(Situation.VERIFIED_DIFFERENT)));
     }
 
     /** Random faults lead to such a difference in only one seed of some hundreds. */

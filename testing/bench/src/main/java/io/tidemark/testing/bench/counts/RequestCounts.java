@@ -129,7 +129,8 @@ public final class RequestCounts {
             }
             try (SystemCalls idle = SystemCalls.of(shards)) {
                 Pause.ms(runMs);
-                idle.finish().forEach((name, count) -> each.merge(name, (double) -count / RECORDS, Double::sum));
+                idle.finish()
+                        .forEach((name, count) -> each.merge(name, (double) -count / RECORDS, Double::sum));
             }
             return each;
         }

@@ -28,7 +28,8 @@ final class PercentileChart {
 
     private PercentileChart(List<Curve> curves) {
         lowest = (int) Math.floor(curves.stream().mapToDouble(each -> power(each, 0)).min().orElseThrow());
-        highest = 1 + (int) Math.floor(curves.stream().mapToDouble(each -> power(each, NINES)).max().orElseThrow());
+        highest = 1 + (int) Math
+                .floor(curves.stream().mapToDouble(each -> power(each, NINES)).max().orElseThrow());
     }
 
     /** Returns a document with up to three curves. */
@@ -41,7 +42,8 @@ final class PercentileChart {
                 <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 720 350" font-family="sans-serif" font-size="14">
                 <rect width="720" height="350" fill="white"/>
                 %s</svg>
-                """.formatted(chart.shapes);
+                """
+                .formatted(chart.shapes);
     }
 
     private void drawAxes() {
@@ -79,11 +81,13 @@ final class PercentileChart {
 
     private void line(String points, String colour, int width) {
         shapes.append(String.format(Locale.ROOT,
-                "<polyline points=\"%s\" fill=\"none\" stroke=\"%s\" stroke-width=\"%d\"/>\n", points, colour, width));
+                "<polyline points=\"%s\" fill=\"none\" stroke=\"%s\" stroke-width=\"%d\"/>\n", points, colour,
+                width));
     }
 
     private void text(int x, int y, String anchor, String colour, String text) {
-        shapes.append(String.format(Locale.ROOT, "<text x=\"%d\" y=\"%d\" text-anchor=\"%s\" fill=\"%s\">%s</text>\n",
+        shapes.append(String.format(Locale.ROOT,
+                "<text x=\"%d\" y=\"%d\" text-anchor=\"%s\" fill=\"%s\">%s</text>\n",
                 x, y, anchor, colour, text));
     }
 }

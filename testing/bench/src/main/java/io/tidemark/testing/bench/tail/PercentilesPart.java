@@ -25,7 +25,8 @@ public final class PercentilesPart implements Part {
     private static final int REQUESTS_PER_S = Integer.getInteger("requests.per.s", 300);
     private static final String CHART = System.getProperty("chart", "");
     private static final int NODES = 3;
-    private static final ProduceLoad BEST_RATE = ProduceLoad.batches(1_024, ProduceLoad.DEFAULT_BATCH_BYTES, 4);
+    private static final ProduceLoad BEST_RATE = ProduceLoad.batches(1_024, ProduceLoad.DEFAULT_BATCH_BYTES,
+            4);
     private static final ProduceLoad LOAD = BEST_RATE.atRequestsPerS(REQUESTS_PER_S);
     private static final Map<String, String> FLUSHING = Map.of("flush.messages", "1");
 

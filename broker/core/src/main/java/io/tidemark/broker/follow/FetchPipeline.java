@@ -19,8 +19,8 @@ import java.util.Deque;
  * </pre>
  *
  * A follower that syncs its logs pipelines on a short path and in a backlog too, with two fetches: one brings more records
- * while the disk syncs, and the other reports the end of the sync. One that does not sync commits quickly, so its next
- * fetch waits a moment for that, and one request does both.
+ * while the disk syncs, and the other reports the end of the sync. A plain fetch cannot do the first, and would keep the
+ * report back until it has returned. So it waits for the commit, for up to the round trip that it would waste.
  *
  * Owned by the shard.
  */
@@ -31,8 +31,8 @@ final class FetchPipeline {
     /** A response of this size shows a backlog, which large fetches copy with less delay for other topics. */
     static final int BACKLOG_BYTES = FetchSizer.MIN_BYTES / 2;
 
-    /** How long a fetch waits for a commit to the page cache. */
-    static final long REPORT_WAIT_MS = 1;
+    /** How long a plain fetch waits for a commit on a short path. That is enough for one to the page cache. */
+    private static final long MIN_REPORT_WAIT_NANOS = 1_000_000;
 
     private static final int DEPTH_FOR_SYNCS = 2;
     private static final long PAUSE_MS = 5_000;
@@ -132,6 +132,11 @@ final class FetchPipeline {
         return inFlight.isEmpty() && clock.monotonicNanos() < reportDueNanos;
     }
 
+    /** Returns the rest of the wait for a new position. */
+    long msUntilReport() {
+        return msUntil(reportDueNanos);
+    }
+
     /** An extra fetch never takes the last place from one that reports the end of a sync. */
     boolean wantsExtra() {
         return extraFetches > 0 && !inFlight.isEmpty() && (!isSyncing() || size() + 1 < gapsPerRoundTrip());
@@ -139,7 +144,10 @@ final class FetchPipeline {
 
     /** Returns the rest of the gap after the last fetch; {@link #wantsExtra} must be true. */
     long msUntilExtra() {
-        long dueNanos = inFlight.getLast().sentNanos() + gapNanos();
+        return msUntil(inFlight.getLast().sentNanos() + gapNanos());
+    }
+
+    private long msUntil(long dueNanos) {
         return Math.max(0, Math.ceilDiv(dueNanos - clock.monotonicNanos(), NANOS_PER_MS));
     }
 
@@ -167,8 +175,9 @@ final class FetchPipeline {
         if (recordBytes >= BACKLOG_BYTES)
             backlogUntilMs = clock.monotonicMs() + PAUSE_MS;
         hadRecords = recordBytes > 0;
-        reportDueNanos = hasCommit && !isSyncing() && !isSpread()
-                ? clock.monotonicNanos() + REPORT_WAIT_MS * NANOS_PER_MS : Long.MIN_VALUE;
+        reportDueNanos = hasCommit && maxDepth() == 1
+                ? clock.monotonicNanos() + Math.max(MIN_REPORT_WAIT_NANOS, roundTrip.shortestNanos())
+                : Long.MIN_VALUE;
         hasCommit = false;
         boolean isCongested = isCongested();
         isShrinking = isCongested && !isShrinking;

@@ -251,7 +251,7 @@ final class LeaderFetcher {
         }
         reportWait.cancel();
         if (pipeline.awaitsReport() && ready.isEmpty())
-            reportWait = context.shard().schedule(FetchPipeline.REPORT_WAIT_MS, this::sendSoon);
+            reportWait = context.shard().schedule(pipeline.msUntilReport(), this::sendSoon);
         else if (pipeline.size() == 0 || !ready.isEmpty() || pipeline.takeExtra())
             fetch(open, depth, memoryBytes);
         if (pipeline.wantsExtra())

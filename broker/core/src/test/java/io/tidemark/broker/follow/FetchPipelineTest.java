@@ -67,11 +67,23 @@ class FetchPipelineTest {
         receiveRecords(false);
         assertThat(pipeline.maxDepth()).isOne();
         assertThat(pipeline.awaitsReport()).isTrue();
-        clock.advanceMs(FetchPipeline.REPORT_WAIT_MS);
+        clock.advanceMs(1);
         assertThat(pipeline.awaitsReport()).isFalse();
 
         receiveRecords(true);
         assertThat(pipeline.maxDepth()).isEqualTo(2);
+        assertThat(pipeline.awaitsReport()).isFalse();
+    }
+
+    @Test
+    void distantFollowerThatCatchesUpAwaitsItsSyncForOneRoundTrip() {
+        probe(140);
+        receiveRecords(true);
+        assertThat(pipeline.maxDepth()).isOne();
+        assertThat(pipeline.msUntilReport()).isEqualTo(140);
+        clock.advanceMs(139);
+        assertThat(pipeline.awaitsReport()).isTrue();
+        clock.advanceMs(1);
         assertThat(pipeline.awaitsReport()).isFalse();
     }
 

@@ -95,7 +95,8 @@ class ChartUpgradeIT {
     private static List<String> stepsOfTheManual() throws IOException {
         String page = Files.readString(KubernetesTestbed.ROOT.resolve("docs/operations/quorum-recovery.md"));
         List<String> steps = SCRIPT.matcher(page).results().map(block -> block.group(1))
-                .filter(script -> script.contains("kubectl")).toList();
+                .filter(script -> script.contains("kubectl"))
+                .map(script -> script.replace("tidemark-VERSION.tgz", "deploy/helm/tidemark")).toList();
         assertThat(steps).hasSize(2);
         return steps;
     }

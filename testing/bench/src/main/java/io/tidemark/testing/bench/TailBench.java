@@ -1,5 +1,6 @@
 package io.tidemark.testing.bench;
 
+import io.tidemark.testing.bench.tail.PercentilesPart;
 import io.tidemark.testing.bench.tail.TailPart;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,8 @@ final class TailBench {
     private TailBench() {}
 
     public static void main(String[] arguments) throws Exception {
-        new BenchmarkRunner("tail", TailBench.class, List.of("-Xms256m"), Map.of("tail", new TailPart()),
+        new BenchmarkRunner("tail", TailBench.class, List.of("-Xms256m"),
+                Map.of("tail", new TailPart(), "percentiles", new PercentilesPart()),
                 TARGETS)
                 .run(arguments);
     }

@@ -29,7 +29,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - name: Run all tests, as root, which networks and loop devices need
+      - name: Run the tests, as root, which networks and loop devices need
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
       - if: failure()
         uses: actions/upload-artifact@v7

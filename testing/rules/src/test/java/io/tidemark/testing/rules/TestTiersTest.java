@@ -9,10 +9,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks the lists that divide the tests into the quick ones and the remainder. Surefire ignores an unknown name. */
+/** Checks the lists that divide the tests into tiers. Surefire ignores an unknown name. */
 class TestTiersTest {
     @ParameterizedTest
-    @CsvSource({"slow-unit-tests.txt, Test", "quick-end-to-end-tests.txt, IT"})
+    @CsvSource({"slow-unit-tests.txt, Test", "quick-end-to-end-tests.txt, IT", "nightly-tests.txt, ''"})
     void eachLineNamesATestClassOfTheListsKind(String list, String suffix) throws IOException {
         List<String> classes = SourceTree.javaFiles().stream()
                 .map(file -> Path.of(file.path()).getFileName().toString().replace(".java", ""))

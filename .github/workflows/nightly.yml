@@ -1,4 +1,4 @@
-name: campaigns
+name: nightly
 
 on:
   schedule:
@@ -9,14 +9,14 @@ permissions:
   contents: read
 
 jobs:
-  campaign:
+  test:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     strategy:
       fail-fast: false
       matrix:
         # The campaign release needs Debian and version 1 of cgroups, which GitHub's machines do not have.
-        campaign: [simulations, processes, clients]
+        selection: [all, campaign simulations, campaign processes, campaign clients]
     steps:
       - uses: actions/checkout@v7
         with:
@@ -32,14 +32,14 @@ jobs:
         with:
           init-shell: none
       - env:
-          CAMPAIGN: ${{ matrix.campaign }}
+          SELECTION: ${{ matrix.selection }}
         run: >-
           sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository"
-          .ci/run --campaign "$CAMPAIGN"
+          .ci/run --$SELECTION
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: reports-${{ matrix.campaign }}
+          name: reports of ${{ matrix.selection }}
           path: |
             */*/target/surefire-reports
             target/test

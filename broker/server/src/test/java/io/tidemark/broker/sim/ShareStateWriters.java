@@ -2,9 +2,13 @@ package io.tidemark.broker.sim;
 
 import io.tidemark.broker.share.SharePartitionId;
 import io.tidemark.broker.share.ShareStateStore;
+import io.tidemark.replication.log.PartitionLog;
+import io.tidemark.replication.metadata.PartitionRegistration;
 import io.tidemark.replication.partition.History;
 import io.tidemark.replication.partition.Partition;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +17,8 @@ import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Record;
 
 /**
  * A workload of share partitions, whose leaders store their state. The cluster has only the topic
@@ -34,6 +40,12 @@ public final class ShareStateWriters implements Workload {
         }
     }
 
+    /** The type of a snapshot, with which its key begins. The rest of a key names the share partition. */
+    private static final short SNAPSHOT = 0;
+
+    private record LogStart(int leaderEpoch, long offset) {}
+
+    private final Map<Partition, LogStart> leadersStarts = new WeakHashMap<>();
     private final Map<ClusterBroker.Incarnation, ShareStateServer> servers = new WeakHashMap<>();
     private final List<ShareStateWriter> writers = new ArrayList<>();
     private long deleted;
@@ -71,6 +83,35 @@ public final class ShareStateWriters implements Workload {
     @Override
     public void stop() {
         writers.forEach(ShareStateWriter::stop);
+    }
+
+    /** Only a leader that has just deleted records is checked: the high watermark of a new one may be old. */
+    @Override
+    public void check(ClusterWorld world, ClusterBroker broker, SimulatedPartition partition,
+            Partition here) {
+        PartitionRegistration known = here.registration();
+        if (!here.isLeader() || known == null)
+            return;
+        LogStart now = new LogStart(known.leaderEpoch(), here.log().logStartOffset());
+        LogStart before = leadersStarts.put(here, now);
+        if (before != null && before.leaderEpoch == now.leaderEpoch && before.offset < now.offset)
+            requireCommittedSnapshots(partition, here.log());
+    }
+
+    /** The next leader may have only the committed records, and an update is useless without a snapshot. */
+    private static void requireCommittedSnapshots(SimulatedPartition partition, PartitionLog log) {
+        Map<ByteBuffer, Boolean> hasSnapshot = new HashMap<>();
+        for (ByteBuffer piece : History.pieces(log, log.logStartOffset(), log.highWatermark())) {
+            for (Record each : MemoryRecords.readableRecords(piece).records()) {
+                ByteBuffer key = each.key();
+                boolean isSnapshot = key.getShort() == SNAPSHOT;
+                if (each.offset() >= log.logStartOffset())
+                    hasSnapshot.merge(key, isSnapshot, Boolean::logicalOr);
+            }
+        }
+        if (hasSnapshot.containsValue(false))
+            throw new AssertionError(partition + " has updates without a committed snapshot between offsets "
+                    + log.logStartOffset() + " and " + log.highWatermark());
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
@@ -111,8 +112,16 @@ public final class History {
 
     /** Returns all records of a log between two offsets, or those before the first damage. */
     public static List<ObservedRecord> records(PartitionLog log, long from, long upTo) {
-        List<ObservedRecord> found = new ArrayList<>();
-        long next = Math.max(from, log.logStartOffset());
+        long first = Math.max(from, log.logStartOffset());
+        return pieces(log, first, upTo).stream().flatMap(bytes -> parse(bytes).stream())
+                .filter(each -> each.offset() >= first && each.offset() < upTo)
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /** Returns the batches that hold those records, in several buffers. The first may begin earlier. */
+    public static List<ByteBuffer> pieces(PartitionLog log, long from, long upTo) {
+        List<ByteBuffer> found = new ArrayList<>();
+        long next = from;
         while (next < upTo) {
             LogRead read = log.read(next, upTo, 10_000, true);
             if (read instanceof LogRead.Damaged)
@@ -124,15 +133,11 @@ public final class History {
             ByteBuffer bytes = read(records.region(), ByteBuffer.allocate(records.region().bytes()));
             if (!bytes.hasRemaining())
                 return found;
-            for (ObservedRecord observedRecord : parse(bytes)) {
-                if (observedRecord.offset() >= next && observedRecord.offset() < upTo)
-                    found.add(observedRecord);
-            }
+            found.add(bytes);
             // Compaction may have left batches without records.
-            long end = upTo;
+            next = upTo;
             for (MutableRecordBatch batch : MemoryRecords.readableRecords(bytes.duplicate()).batches())
-                end = batch.nextOffset();
-            next = end;
+                next = batch.nextOffset();
         }
         return found;
     }

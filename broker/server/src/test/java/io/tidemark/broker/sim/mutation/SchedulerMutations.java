@@ -35,7 +35,7 @@ final class SchedulerMutations {
                     "offsets[next] <= endOffset"),
             new Mutation("a scheduler leaves a round open when its broker stops",
                     ScheduledRecords.MovesRunner.class,
-                    29, SCHEDULER + "HostedSchedulers", "context.first().drain(), context.retries().drain()",
+                    50, SCHEDULER + "HostedSchedulers", "context.first().drain(), context.retries().drain()",
                     ""));
 
     private SchedulerMutations() {}
